@@ -1,6 +1,11 @@
 using RedisInfra.Agent;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Adapters;
+using RedisInfra.Agent.Backups;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Storage;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 var pod = CurrentPod.Instance;

@@ -1,6 +1,13 @@
 using System.Globalization;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Agent.Storage;
+using RedisInfra.Agent.Twemproxy;
+using RedisInfra.Agent.Zookeeper;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Components.Tests.Twemproxy;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;

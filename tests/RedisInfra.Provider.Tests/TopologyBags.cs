@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Provider.Tests;
 

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Placement;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Tests;

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

@@ -8,11 +8,13 @@ namespace Tidy.Tests;
 /// <summary>Advice that can destroy data comes from DestructiveAdvice, which asks for the evidence.</summary>
 public partial class AdviceTests
 {
-    private const string Source = "infra/RedisInfra.Model/Errors/DestructiveAdvice.cs";
     private const string Guide = "docs/how-to/delete-data.md";
 
+    private static readonly string[] s_sources =
+        ["infra/RedisInfra.Model/Errors/DestructiveAdvice.cs", "infra/RedisInfra.Contract/Errors/AgentAdvice.cs"];
+
     private static IEnumerable<SourceFile> Product => SourceTree.CSharp.In("components", "infra", "stacks")
-        .Where(file => file.Path != Source);
+        .Where(file => !s_sources.Contains(file.Path));
 
     [Fact]
     public void Message_OutsideOfDestructiveAdvice_SuggestsNoDestructiveStep() => Findings.None(
@@ -43,7 +45,8 @@ public partial class AdviceTests
         var anchors = SourceTree.Files.Single(file => file.Path == Guide).Lines
             .Where(line => line.StartsWith("## ", StringComparison.Ordinal))
             .Select(line => line[3..].ToLowerInvariant().Replace(' ', '-'));
-        var named = Regex.Matches(SourceTree.Files.Single(file => file.Path == Source).Text, @"\{Guide\}#([\w-]+)")
+        var named = SourceTree.Files.Where(file => s_sources.Contains(file.Path))
+            .SelectMany(file => Regex.Matches(file.Text, @"\{Guide\}#([\w-]+)"))
             .Select(match => match.Groups[1].Value);
 
         Findings.None(named.Except(anchors));

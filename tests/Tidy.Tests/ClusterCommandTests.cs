@@ -20,7 +20,7 @@ public class ClusterCommandTests
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
         // Only on behalf of a master whose agent keeps it from starting: docs/explanation/cluster-healing.md.
-        where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/FailoverOrder.cs", "TAKEOVER")
+        where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/PromotionCommand.cs", "TAKEOVER")
         // Only after a person has confirmed that the lost machines are off: docs/reference/command-line.md.
         where (file.Path, command)
             is not ("infra/RedisInfra.Admin/Placement/LostMasterPromoter.cs", "TAKEOVER" or "BUMPEPOCH")

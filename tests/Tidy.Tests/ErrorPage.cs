@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace Tidy.Tests;
@@ -12,6 +11,8 @@ internal static partial class ErrorPage
     public const string Path = "docs/reference/errors.md";
 
     private const string Marker = "<!-- Generated from the classes XErrors by ErrorCodeTests. Don't edit below. -->";
+
+    private static readonly string[] s_projects = ["RedisInfra.Model", "RedisInfra.Contract", "RedisInfra.Agent"];
 
     private static readonly Dictionary<string, string> s_ranges = new()
     {
@@ -30,7 +31,7 @@ internal static partial class ErrorPage
     /// </summary>
     public static IReadOnlyList<(string Name, DiagnosticDescriptor Descriptor)> Errors { get; } =
     [
-        .. typeof(LabErrors).Assembly.GetTypes()
+        .. s_projects.SelectMany(project => Assembly.Load(project).GetExportedTypes())
             .SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static))
             .Where(member => member.FieldType == typeof(DiagnosticDescriptor))
             .Select(member => (
@@ -40,7 +41,7 @@ internal static partial class ErrorPage
     ];
 
     public static bool IsDeclaration(SourceFile file) =>
-        file.Path.Contains("/RedisInfra.Model/Errors/", StringComparison.Ordinal)
+        s_projects.Any(project => file.Path.StartsWith($"infra/{project}/Errors/", StringComparison.Ordinal))
         && file.Path.EndsWith("Errors.cs", StringComparison.Ordinal);
 
     /// <summary>Keeps the introduction of the page, and generates the rest.</summary>

@@ -1,12 +1,12 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Health;
 
 namespace Tidy.Tests;
 
 /// <summary>
-/// Model is pure: it uses the framework and RedisInfra.Redis, but no socket, file, clock, randomness or process.
+/// Model and Contract are pure: they use RedisInfra.Redis, but no socket, file, clock, randomness or process.
 /// </summary>
 public class ModelTests
 {
@@ -15,7 +15,7 @@ public class ModelTests
         "System.Collections", "System.Collections.Immutable", "System.Linq", "System.Memory", "System.Numerics",
         "System.ObjectModel", "System.Runtime", "System.Runtime.Numerics", "System.Text.Encodings.Web",
         "System.Text.Json", "System.Text.RegularExpressions", "System.Runtime.Extensions",
-        "System.Security.Cryptography", "RedisInfra.Redis", "RedisInfra.Model.Core",
+        "System.Security.Cryptography", "RedisInfra.Redis", "RedisInfra.Contract",
     ];
 
     private static readonly string[] s_impureNamespaces =
@@ -36,7 +36,7 @@ public class ModelTests
         "Environment.get_MachineName", "Environment.get_UserName",
     ];
 
-    public static TheoryData<Type> TypeOfEachAssembly => [typeof(LabErrors), typeof(DeploymentHealth)];
+    public static TheoryData<Type> TypeOfEachAssembly => [typeof(SharedErrors), typeof(DeploymentHealth)];
 
     [Theory]
     [MemberData(nameof(TypeOfEachAssembly))]

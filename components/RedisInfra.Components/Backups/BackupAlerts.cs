@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Components;
 

@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
-using RedisInfra.Model.Backups;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Components;

@@ -2,7 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
-using RedisInfra.Model.Backups;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Components;

@@ -2,11 +2,10 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
@@ -198,7 +197,7 @@ internal sealed class BackupPod
         if (command == BackupLayout.RunCommand)
         {
             mounts.Add(
-                new VolumeMountArgs { Name = RestoreVolume, MountPath = UnfinishedRestore.Folder, ReadOnly = true });
+                new VolumeMountArgs { Name = RestoreVolume, MountPath = RestoreSecret.Folder, ReadOnly = true });
             mounts.Add(
                 new VolumeMountArgs { Name = RestoreSourceVolume, MountPath = RestoredBackup.Folder, ReadOnly = true });
         }

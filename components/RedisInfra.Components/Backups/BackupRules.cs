@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Pulumi;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 

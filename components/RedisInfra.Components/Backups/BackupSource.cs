@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;

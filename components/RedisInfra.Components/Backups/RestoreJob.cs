@@ -2,9 +2,8 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Backups.Restores;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Components;
 

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Components;
 
@@ -27,7 +26,7 @@ internal static class RestoreSettings
             {
                 var (config, directives, policy, servers) = values;
                 var hasReplicas = servers.DistinctBy(known => known.Shard).Count() < servers.Length;
-                var backlog = config.AmountOf("repl-backlog-size") ?? MemoryBudget.Backlog(config.Budget.Data);
+                var backlog = config.AmountOf("repl-backlog-size") ?? ServerLimits.DefaultBacklog(config.Budget.Data);
                 return new RestoreRequest
                 {
                     MaxMemory = config.Budget.Data,
@@ -61,7 +60,7 @@ internal static class RestoreSettings
     public static Output<(Quantity TemporaryServer, Quantity TestServerRequest)> TestMemoryOf(
         RedisScope scope, BackupSource source) => ServerConfig.ValuesOf(scope.Namespace, source.Server).Apply(config =>
     {
-        var planned = RestorePlanner.ServerMemoryFor(config.Budget.Data);
+        var planned = TemporaryServerMemory.For(config.Budget.Data);
         var memory = Quantity.Parse(JobSize.RoundedQuantityOf(planned));
         return (memory, memory.CompareTo(config.Memory) < 0 ? memory : config.Memory);
     });

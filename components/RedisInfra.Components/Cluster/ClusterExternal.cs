@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Contract.Cluster;
 
 namespace RedisInfra.Components;
 

@@ -1,7 +1,7 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Network;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

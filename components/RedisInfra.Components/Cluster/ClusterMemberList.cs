@@ -1,6 +1,6 @@
 using Pulumi;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

@@ -1,6 +1,6 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;

@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Components;
 

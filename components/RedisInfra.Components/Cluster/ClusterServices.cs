@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

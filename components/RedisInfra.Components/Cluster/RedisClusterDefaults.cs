@@ -1,4 +1,4 @@
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 
@@ -19,7 +19,7 @@ internal static class RedisClusterDefaults
     /// The grace period. It is longer than switchover and shutdown together, so the kubelet doesn't interrupt them.
     /// </summary>
     public static readonly int GraceSeconds =
-        (int)SwitchoverPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;
+        (int)AgentTimeouts.ClusterStop.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;
 
     public static readonly TimeSpan NodeTimeout = TimeSpan.FromSeconds(15);
     public static readonly TimeSpan MinNodeTimeout = TimeSpan.FromSeconds(1);

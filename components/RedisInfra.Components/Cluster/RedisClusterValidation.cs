@@ -1,5 +1,6 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;
 
@@ -98,7 +99,7 @@ internal static class RedisClusterValidation
         foreach (var (name, value) in config)
         {
             var isMinReplicas = ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant());
-            if (isMinReplicas && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
+            if (isMinReplicas && ConfigText.AmountOf(value) > args.ReplicasPerShard)
             {
                 violations.Add(
                     ServerErrors.TooFewReplicasToWrite, "Config",

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Memory;
+using RedisInfra.Contract.Memory;
 
 namespace RedisInfra.Components;
 

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Monitoring;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Pulumi;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Shared;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

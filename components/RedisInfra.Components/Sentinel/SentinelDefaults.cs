@@ -1,5 +1,4 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 
@@ -37,7 +36,7 @@ internal static class SentinelDefaults
 
     /// <summary>The grace period, which is longer than switchover and shutdown together.</summary>
     public static readonly int GraceSeconds =
-        (int)MemberPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
+        (int)AgentTimeouts.SetStop.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
 
     public const int SentinelGraceSeconds = 20;
     public const int ProxyGraceSeconds = 30;
@@ -45,7 +44,7 @@ internal static class SentinelDefaults
     /// <summary>The time that a proxy continues to serve after it has been removed from its Services.</summary>
     public const int ProxyDrainSeconds = 5;
 
-    public static readonly TimeSpan DownAfter = TimeSpan.FromMilliseconds(SetRoster.DefaultDownAfterMs);
+    public static readonly TimeSpan DownAfter = TimeSpan.FromMilliseconds(AgentTimeouts.DefaultDownAfterMs);
     public static readonly TimeSpan MinDownAfter = TimeSpan.FromSeconds(1);
     public static readonly TimeSpan MaxDownAfter = TimeSpan.FromSeconds(60);
     public static readonly TimeSpan FailoverTimeout = TimeSpan.FromSeconds(60);

@@ -1,7 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

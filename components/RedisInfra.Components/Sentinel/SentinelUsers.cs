@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Components;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Components;
 
@@ -39,7 +39,7 @@ internal sealed class RedisConf
             "client-output-buffer-limit",
             $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");
         Line("proto-max-bulk-len", budget.LargestString);
-        Line("repl-backlog-size", MemoryBudget.Backlog(budget.Data));
+        Line("repl-backlog-size", ServerLimits.DefaultBacklog(budget.Data));
         if (budget.IsGuarded)
             _text.Append(new GuardLimits(values.Memory.Bytes, budget.Data).ConfigLine).Append('\n');
     }

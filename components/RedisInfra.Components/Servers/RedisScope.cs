@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;

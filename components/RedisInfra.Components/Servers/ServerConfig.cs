@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;
 
@@ -34,7 +36,7 @@ internal sealed record ServerConfigValues(
     {
         var declared = RestartDirectives.FirstOrDefault(
             entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
-        return DeclaredServers.AmountOf(declared.Value ?? "");
+        return ConfigText.AmountOf(declared.Value ?? "");
     }
 }
 
@@ -75,7 +77,7 @@ internal static class ServerConfig
                 MaxMemory = config.Budget.Data,
                 Backlog = config.AmountOf("repl-backlog-size"),
                 Policy = policy,
-                Databases = (int?)config.AmountOf("databases") ?? DeclaredServers.UsualDatabases,
+                Databases = (int?)config.AmountOf("databases") ?? ServerLimits.UsualDatabases,
                 Masters = masters,
                 Modules = [.. server.Modules.Select(module => module.Path)],
                 AllowDataLoss = server.AllowDataLoss ?? "",

@@ -1,5 +1,5 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

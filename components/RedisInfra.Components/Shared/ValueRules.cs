@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Pulumi;
 using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Components;
 

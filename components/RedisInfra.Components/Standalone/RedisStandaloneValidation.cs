@@ -1,5 +1,5 @@
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 

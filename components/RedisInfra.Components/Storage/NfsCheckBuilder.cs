@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;

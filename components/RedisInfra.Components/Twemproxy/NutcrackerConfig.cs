@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Twemproxy;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 

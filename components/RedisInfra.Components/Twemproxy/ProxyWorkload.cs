@@ -1,7 +1,7 @@
 using System.Globalization;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;

@@ -1,7 +1,7 @@
 using Pulumi;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

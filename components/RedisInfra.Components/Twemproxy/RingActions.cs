@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
 

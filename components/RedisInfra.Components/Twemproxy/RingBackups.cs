@@ -1,5 +1,6 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
 

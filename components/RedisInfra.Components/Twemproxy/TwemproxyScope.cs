@@ -1,6 +1,6 @@
 using Pulumi;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 

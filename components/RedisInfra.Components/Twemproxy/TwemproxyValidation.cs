@@ -1,5 +1,5 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Pulumi;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;

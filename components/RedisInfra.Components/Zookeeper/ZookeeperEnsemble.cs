@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Zookeeper;
+using RedisInfra.Contract.Zookeeper;
 
 namespace RedisInfra.Components;
 

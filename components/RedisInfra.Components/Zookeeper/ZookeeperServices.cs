@@ -1,8 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Zookeeper;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 
 namespace RedisInfra.Components;
 

@@ -1,8 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;

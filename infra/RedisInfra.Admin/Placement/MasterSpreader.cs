@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Placement;
@@ -33,7 +32,7 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
                 reports[view.Member.Name] = answer;
         }
 
-        return SpreadPlanner.Plan(reports);
+        return MasterSpread.PlanSwitchovers(reports);
     }
 
     /// <summary>

@@ -1,10 +1,10 @@
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -1,6 +1,6 @@
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Takeover.Sources;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Addresses;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;

@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Servers.WriteFence;
+using static RedisInfra.Contract.Servers.WriteFence;
 using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;

@@ -1,5 +1,5 @@
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Resp;

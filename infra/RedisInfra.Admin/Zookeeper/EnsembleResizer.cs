@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;

@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>Answers the provider and the command line.</summary>
 internal sealed class Calls(Pod pod, Supervisor supervisor)

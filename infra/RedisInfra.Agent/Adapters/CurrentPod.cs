@@ -1,4 +1,7 @@
-namespace RedisInfra.Agent;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Pods;
+
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>The real pod of this process.</summary>
 internal static class CurrentPod

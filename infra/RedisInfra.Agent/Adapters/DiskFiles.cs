@@ -1,7 +1,8 @@
 using System.Text;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 internal sealed class DiskFiles : IFiles
 {

@@ -1,9 +1,10 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>Writes one line of JSON for each decision, with its reason.</summary>
 internal sealed class JsonLog : IDecisionLog

@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>Reads processes from /proc, as proc(5) describes it.</summary>
 internal sealed class LinuxProcesses : IProcesses

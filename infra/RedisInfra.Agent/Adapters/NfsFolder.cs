@@ -1,7 +1,9 @@
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Errors;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>Creates a server's folder on an NFS export. If the folder isn't writable, it reports why.</summary>
 internal static class NfsFolder
@@ -23,7 +25,7 @@ internal static class NfsFolder
             if (ErrorNumbers.IsVolumeFull(exception))
             {
                 Console.Error.WriteLine(
-                    NfsErrors.ExportFull.At(location, $"The export is full ({exception.Message})."));
+                    AgentErrors.ExportFull.At(location, $"The export is full ({exception.Message})."));
 
                 // The server starts anyway, so that the data can be read.
                 return 0;
@@ -47,11 +49,11 @@ internal static class NfsFolder
     {
         if (exception.HResult == ErrorNumbers.ReadOnlyFileSystem)
         {
-            return NfsErrors.NotWritable.At(
+            return SharedErrors.ExportNotWritable.At(
                 location, "The export is read-only.", remedy: "Export the folder with rw on the NFS server.");
         }
 
-        return NfsErrors.NotWritable.At(
+        return SharedErrors.ExportNotWritable.At(
             location, $"User {SystemCalls.UserId} can't write to this folder ({exception.Message}).",
             remedy: "On the NFS server, make this user the owner of the folder, or let the export squash all users to "
                 + "its owner.");

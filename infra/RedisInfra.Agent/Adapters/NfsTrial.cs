@@ -1,9 +1,10 @@
 using System.Text.Json;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>
 /// Tries in a test pod whether the members could write to their folders on NFS exports, and looks for the folders that

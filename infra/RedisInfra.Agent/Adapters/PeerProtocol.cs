@@ -4,9 +4,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>
 /// The protocol between agents. A connection carries one question and one answer. Each is one line: an HMAC with the

@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>Answers the kubelet and proxies from what the agent knows, which costs the server nothing.</summary>
 internal sealed class Probes(Pod pod, Supervisor supervisor)

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>
 /// Reads how much memory a server's container uses that the kernel can't reclaim. The page cache doesn't count, because

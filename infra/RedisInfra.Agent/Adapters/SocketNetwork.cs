@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 internal sealed class SocketNetwork : INetwork
 {

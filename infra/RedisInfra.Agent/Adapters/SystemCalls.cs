@@ -1,8 +1,9 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using RedisInfra.Agent.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Adapters;
 
 /// <summary>The system calls of Linux that .NET doesn't offer.</summary>
 internal static class SystemCalls

@@ -1,11 +1,12 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Adapters;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The agent as the main container of a Job.</summary>
 internal static class BackupCommand
@@ -41,7 +42,7 @@ internal static class BackupCommand
 
     public static async Task ListAsync(BackupSettings settings, BackupStore store)
     {
-        var rows = BackupRow.From(await store.ListAsync(), settings);
+        var rows = BackupListing.RowsOf(await store.ListAsync(), settings);
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
     }
 

@@ -1,16 +1,15 @@
 using System.Net;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Snapshots;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The commands of a backup at one server.</summary>
 internal sealed class BackupConnection(RespConnection connection, BackupServer server, BackupTopology topology)

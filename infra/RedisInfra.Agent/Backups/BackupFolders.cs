@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// Reads the files that describe backups. Each file is read by its name, and never found by a listing: rclone lists a

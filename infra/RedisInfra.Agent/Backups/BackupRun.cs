@@ -1,15 +1,13 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Backups.Snapshots;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// Takes a backup, holds its predecessor if keys have disappeared, stores the backup, and then deletes old ones. The
@@ -108,7 +106,7 @@ internal static class BackupRun
             reportedReason = why;
             if (pauses.Count == 0 || !await wait.TryPauseAsync(CancellationToken.None))
             {
-                throw new DiagnosticException(BackupErrors.NoConsistentSnapshot.At(
+                throw new DiagnosticException(SharedErrors.NoConsistentSnapshot.At(
                     settings.Deployment,
                     $"The shards couldn't be saved as they are at one moment: {why.TrimEnd('.')}."));
             }
@@ -121,9 +119,9 @@ internal static class BackupRun
     /// </summary>
     private static void RefuseUnfinishedRestore(BackupSettings settings)
     {
-        var summary = JobPod.Files.Read(JobPod.PathOf($"{UnfinishedRestore.Folder}/{UnfinishedRestore.Entry}"));
+        var summary = JobPod.Files.Read(JobPod.PathOf($"{RestoreSecret.Folder}/{RestoreSecret.UnfinishedEntry}"));
         if (!string.IsNullOrEmpty(summary))
-            throw new DiagnosticException(UnfinishedRestore.Finding(settings.Deployment, summary));
+            throw new DiagnosticException(RestoreSecret.Unfinished(settings.Deployment, summary));
     }
 
     private static async Task<IReadOnlyList<StoredBackup>> ListAndLogUnreadableAsync(BackupStore store)

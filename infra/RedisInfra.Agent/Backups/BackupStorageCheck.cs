@@ -1,10 +1,9 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Finds a wrong backup storage, credential or encryption key before any backup depends on it.</summary>
 internal static class BackupStorageCheck

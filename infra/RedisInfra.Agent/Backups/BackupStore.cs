@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The backups in a backup storage. A backup's manifest is written last and deleted first.</summary>
 internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey? key)
@@ -127,7 +126,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
         // The signature of the manifest has shown that the key is right.
         if (s_decryptionErrors.Any(reply.Error.Contains))
         {
-            throw new DiagnosticException(BackupErrors.FileDamaged.At(
+            throw new DiagnosticException(SharedErrors.FileDamaged.At(
                 PathOf(backup, file), "The file has changed since it was encrypted.",
                 remedy: "Choose another backup."));
         }

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Adds up the sizes of the keys of a file that a master already has. These keys need no more room.</summary>
 /// <param name="databases">The master's databases that have keys.</param>

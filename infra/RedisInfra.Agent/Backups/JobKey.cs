@@ -1,11 +1,10 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// The encryption key of a Job. It is read once, because the kubelet replaces its file when the Secret changes, and a
@@ -28,7 +27,7 @@ internal sealed class JobKey(string text)
         return key;
     }
 
-    public static DiagnosticException Missing(BackupSettings settings) => new(BackupErrors.WrongKey.At(
+    public static DiagnosticException Missing(BackupSettings settings) => new(SharedErrors.WrongKey.At(
         settings.Place, "Encrypted backups need a key, and the pod has none, or an empty one.",
         remedy: "Set encryptionSecret to the Secret with the key."));
 

@@ -2,12 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Errors;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>rclone in another container of the pod (rclone.org, "Remote Control").</summary>
 /// <param name="target">The name of the backup storage in messages.</param>
@@ -44,7 +44,7 @@ internal sealed class Rclone(string target) : IDisposable
 
     /// <summary>The exception for an operation that has failed.</summary>
     public UnreachableException Failure(string what, Reply reply) =>
-        new(BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {reply.Error}."));
+        new(AgentErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {reply.Error}."));
 
     /// <summary>Calls an operation, and returns its failure instead of throwing.</summary>
     public async Task<Reply> TryCallAsync(string operation, object arguments, CancellationToken cancellationToken)

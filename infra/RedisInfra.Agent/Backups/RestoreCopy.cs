@@ -1,10 +1,10 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Copies the keys of the files that a survey has checked, and records each finished file.</summary>
 internal sealed class RestoreCopy(

@@ -1,13 +1,12 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The files of a restore, as they were found in the backup storage.</summary>
 /// <param name="Backup">Their backup; null for plain files.</param>
@@ -22,7 +21,7 @@ internal sealed record RestoreFiles(
         var backup = settings.Restore.Backup is null ? null : new RestorePlanner(settings).Choose(stored);
         if (backup is null && settings.IsEncrypted)
         {
-            throw new DiagnosticException(BackupErrors.NotSigned.At(
+            throw new DiagnosticException(SharedErrors.NotSigned.At(
                 settings.Place, "An encryption key is declared, and plain files aren't signed.",
                 cause: "Anybody who can write to the target may have created them.",
                 remedy: "If you trust the files, remove restore.encryptionSecret."));
@@ -65,7 +64,7 @@ internal sealed record RestoreFiles(
             throw new DiagnosticException(Damaged(Backup, file, "it is incomplete, or has a wrong checksum"));
     }
 
-    private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => BackupErrors.FileDamaged.At(
+    private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => SharedErrors.FileDamaged.At(
         backup is null ? file.Name : $"{backup.Id}/{file.Name}", $"The file can't be restored: {why}.",
         remedy: backup is null ? "Check its path, and upload it again." : "Choose another backup.");
 }

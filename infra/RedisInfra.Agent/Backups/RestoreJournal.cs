@@ -1,11 +1,10 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Redis.Resp.RespCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Reads and writes the <see cref="RestoreProgress"/> of all masters during one attempt.</summary>
 internal sealed class RestoreJournal

@@ -1,11 +1,11 @@
 using System.Text;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Says which master gets a key of one file, and counts the keys in the scope that no master gets.</summary>
 internal sealed class RestoreKeyFilter(RestoreScope scope, RestoreFiles files, int index, RestoreTarget target)

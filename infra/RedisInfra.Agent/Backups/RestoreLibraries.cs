@@ -1,10 +1,10 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Errors;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// Adds the libraries of functions that the masters lack. A library or a function that a master has is kept, because
@@ -65,7 +65,7 @@ internal sealed class RestoreLibraries(BackupSettings settings)
             }
             else
             {
-                faults.Add(BackupErrors.LibraryConflict.At(
+                faults.Add(AgentErrors.LibraryConflict.At(
                     settings.Deployment, $"The servers can't load the library {name}: {error.Text.TrimEnd('.')}."));
             }
         }

@@ -1,15 +1,15 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// A restore. It only adds keys, so after any fault it simply copies the unfinished files again. A marker in the
@@ -92,7 +92,7 @@ internal sealed class RestoreRun(
         catch (DiagnosticException failure) when (run is not { MayHaveWritten: true })
         {
             // This finding lets the backups of the servers go on.
-            throw failure.With([.. failure.Diagnostics, BackupErrors.NothingRestored.At(settings.Deployment)]);
+            throw failure.With([.. failure.Diagnostics, SharedErrors.NothingRestored.At(settings.Deployment)]);
         }
     }
 

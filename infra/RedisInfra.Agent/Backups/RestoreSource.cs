@@ -1,12 +1,13 @@
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Errors;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// The files of a restore, as a source of keys. The agent reads the keys from the files. The temporary server checks
@@ -161,6 +162,6 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
                 SnapshotValue.FromDump(key.Type, key.Dump.Payload) with { Memory = memory }));
     }
 
-    private DiagnosticException Failure(int index, string why) => new(BackupErrors.FileDoesNotLoad.At(
+    private DiagnosticException Failure(int index, string why) => new(AgentErrors.FileDoesNotLoad.At(
         files.All[index].Name, $"The temporary server couldn't load the file: {why.TrimEnd('.')}."));
 }

@@ -1,7 +1,6 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
@@ -9,9 +8,9 @@ using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The masters that get the restored keys, as one attempt has found them.</summary>
 internal sealed class RestoreTarget(BackupSettings settings, Func<BackupServer, RespConnectionOptions> optionsOf)

@@ -1,13 +1,12 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Backups.Snapshots;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// Collects the keys that a master is most likely to refuse, and tries them without adding them: a key of each type
@@ -96,7 +95,7 @@ internal sealed class RestoreTrials(BackupSettings settings, RestoreTarget targe
     private static LargeKey Describe(SnapshotKey key, long bytes) =>
         new(KeyText.Format(key.Name.Span), key.Value.Type, bytes, key.Value.Memory);
 
-    private Diagnostic Unreadable(string type) => BackupErrors.KeysDoNotFit.At(
+    private Diagnostic Unreadable(string type) => SharedErrors.KeysDoNotFit.At(
         settings.Deployment, $"The files have keys of type {type}, which the servers can't read.",
         remedy: "Restore into servers with the version and the modules of the old ones.");
 }

@@ -1,13 +1,13 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Errors;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Deletes backups, and reports and releases the held ones. <see cref="BackupHistory"/> decides.</summary>
 internal static class RetentionRun
@@ -25,7 +25,7 @@ internal static class RetentionRun
         var report = history.Report(time);
         if (report.Held == 0 && history.FindUnread(time) is [.., var unread])
         {
-            throw new DiagnosticException(HoldErrors.CheckFailed.At(
+            throw new DiagnosticException(SharedErrors.HoldCheckFailed.At(
                 settings.Place, $"It isn't known whether backup {unread.Id} has recorded a drop of keys.",
                 cause: $"Its {unread.UnreadableReason.TrimEnd('.')}."));
         }
@@ -54,14 +54,14 @@ internal static class RetentionRun
     {
         var stored = await store.ListAsync();
         var backup = stored.FirstOrDefault(folder => folder.Id == id)
-            ?? throw new DiagnosticException(BackupErrors.NoUsableBackup.At(
+            ?? throw new DiagnosticException(SharedErrors.NoUsableBackup.At(
                 settings.Place, $"Backup {id} can't be deleted: there is no such backup.",
                 remedy: "Find its id with redisinfra backup list."));
         var history = new BackupHistory(settings, stored) { Restored = ReadRestored() };
         var protection = history.FindProtection(backup, Now);
         if (protection is not null && !isForced)
         {
-            throw new DiagnosticException(HoldErrors.BackupProtected.At(
+            throw new DiagnosticException(AgentErrors.BackupProtected.At(
                 settings.Place, $"Backup {id} wasn't deleted: {protection}.",
                 remedy: new BackupHolds(stored).AdviseOnDeletion(id)));
         }
@@ -151,7 +151,7 @@ internal static class RetentionRun
         {
             JobPod.Log.Write("warn", exception.Message);
             return exception as DiagnosticException
-                ?? new(BackupErrors.TargetUnusable.At("backup", $"{exception.Message.TrimEnd('.')}."));
+                ?? new(AgentErrors.TargetUnusable.At("backup", $"{exception.Message.TrimEnd('.')}."));
         }
     }
 

@@ -1,9 +1,9 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Counts the snapshots that a Job writes to its scratch folder: see <see cref="ScratchBudget"/>.</summary>
 internal sealed class ScratchSpace

@@ -1,11 +1,12 @@
 using System.Net.Sockets;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Agent.Adapters;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Another container of the Job's pod.</summary>
 internal static class Sidecar

@@ -1,14 +1,15 @@
 using System.Collections.Concurrent;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Snapshots;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// One attempt to get a snapshot of every shard from the same moment: see <see cref="ConsistentSnapshotPlanner"/>.

@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>Gets a snapshot from a server as a replica would, but none of the writes after it.</summary>
 internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyncDisposable

@@ -1,13 +1,13 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The server in another container of the pod, which loads one file at a time.</summary>
 internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposable

@@ -1,14 +1,14 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The log of the <see cref="TemporaryServer"/>.</summary>
 internal static class TemporaryServerLog
@@ -38,7 +38,7 @@ internal static class TemporaryServerLog
     {
         var warnings = Read().Where(line => line.Contains(" # ", StringComparison.Ordinal));
         var messages = warnings.TakeLast(QuotedWarnings).Select(LoadFailure.MessageOf).DefaultIfEmpty(failure.Message);
-        return BackupErrors.JobFailed.At(
+        return SharedErrors.JobFailed.At(
             "the temporary server", $"The server doesn't start: {Amounts.Clauses(messages).TrimEnd('.')}.");
     }
 

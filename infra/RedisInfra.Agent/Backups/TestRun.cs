@@ -1,13 +1,13 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>
 /// A test restore: the checks of a preview, and then a real restore of one file after another into the test server.
@@ -63,7 +63,7 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            _findings.Add(BackupErrors.RestoreStopped.At(
+            _findings.Add(SharedErrors.RestoreStopped.At(
                 settings.Deployment, $"The restore has stopped: {exception.Message.TrimEnd('.')}."));
         }
 

@@ -1,17 +1,15 @@
 using System.Net;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
-using static RedisInfra.Agent.BackupCommand;
+using static RedisInfra.Agent.Backups.BackupCommand;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Backups;
 
 /// <summary>The server in another container of the pod that stands in for a master during a test restore.</summary>
 internal static class TestServer

@@ -1,7 +1,8 @@
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Redis.ClusterNodes;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Logs and executes the decisions for a cluster's member, and remembers the last failover order.</summary>
 internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers peers)

@@ -1,10 +1,13 @@
 using System.Globalization;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Files;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>The files that only a member of a Redis Cluster has.</summary>
 internal sealed class ClusterFiles(ServerFiles server)

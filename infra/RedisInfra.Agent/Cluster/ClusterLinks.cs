@@ -1,11 +1,13 @@
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Repairs the links of a running member of a Redis Cluster, as <see cref="RejoinPlanner"/> decides.</summary>
 internal sealed class ClusterLinks(ServerFiles files, LocalServer server)

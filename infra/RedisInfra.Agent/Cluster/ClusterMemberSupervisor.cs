@@ -1,11 +1,15 @@
 using System.Net;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Placement;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
@@ -68,7 +72,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     public override Task MayStop => _switchover.MayStop;
 
-    public override TimeSpan StopTimeout => SwitchoverPlanner.StopTimeout;
+    public override TimeSpan StopTimeout => AgentTimeouts.ClusterStop;
 
     protected override string? OtherCopy => _state.OtherCopy;
 

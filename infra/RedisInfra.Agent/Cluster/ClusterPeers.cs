@@ -1,13 +1,16 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Queries other members of the cluster. Their agents are asked first, because TLS to a server costs memory. A server
@@ -102,8 +105,8 @@ internal sealed class ClusterPeers(ServerFiles files)
             new IPEndPoint(address, endPoint.Port), host, files.PeerLoginAt(address), files.InternalTls,
             cancellationToken);
         if (order is { } step)
-            await server.ExecuteAsync(RespCommand.Create(FailoverOrder.CommandFor(step)), cancellationToken);
-        return await ClusterMemberStatus.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));
+            await server.ExecuteAsync(RespCommand.Create(PromotionCommand.For(step)), cancellationToken);
+        return await MemberStatusReader.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));
     }
 
     /// <summary>

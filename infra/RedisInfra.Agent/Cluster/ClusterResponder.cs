@@ -1,9 +1,14 @@
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Placement;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Answers the agents of other members of the cluster, and executes their failover orders.</summary>
 /// <param name="files">The files of this pod's server.</param>
@@ -40,7 +45,7 @@ internal sealed class ClusterResponder(
             _ticket = NewTicket();
             _pod.Log.Write($"{order.Step}", $"{question.Host} tells this replica to become the master");
             watch.NoteOrder(order);
-            await server.SendAsync(FailoverOrder.CommandFor(order.Step));
+            await server.SendAsync(PromotionCommand.For(order.Step));
             _ = ReopenSlotsAsync(order.Migrating);
             wake();
         }
@@ -54,7 +59,7 @@ internal sealed class ClusterResponder(
     {
         try
         {
-            var status = await ClusterMemberStatus.ReadAsync(server.SendManyAsync)
+            var status = await MemberStatusReader.ReadAsync(server.SendManyAsync)
                 .WaitAsync(s_answerTimeout, _pod.Time);
             return status with { Declines = status.Declines || _pod.IsLeaving, IsLeaving = _pod.IsLeaving };
         }

@@ -1,8 +1,12 @@
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Events;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Events;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Records the roles of a cluster's member, as <see cref="ClusterPromotion"/> explains them.</summary>
 internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)

@@ -1,7 +1,8 @@
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>The settings of Redis by which a member of a cluster tells others that it must not be promoted.</summary>
 internal static class ClusterSettings
@@ -18,8 +19,8 @@ internal static class ClusterSettings
 
     private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
 
-    /// <inheritdoc cref="NodeView.Live.RetiredTimeoutMs"/>
-    public static readonly string RetiredTimeout = $"{NodeView.Live.RetiredTimeoutMs}";
+    /// <inheritdoc cref="AgentTimeouts.RetiredTimeoutMs"/>
+    public static readonly string RetiredTimeout = $"{AgentTimeouts.RetiredTimeoutMs}";
 
     /// <summary>The settings of a member that starts no election, with the title that says why.</summary>
     public static KeyValuePair<string, string>[] Marked(string title) => [new(NoFailover, "yes"), new(Title, title)];

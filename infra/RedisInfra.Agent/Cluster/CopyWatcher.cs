@@ -1,8 +1,10 @@
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Watches whether a running member of a Redis Cluster is a current copy of its shard, and leads the member back to

@@ -1,8 +1,10 @@
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Sets cluster-replica-no-failover while the <see cref="ElectionDelay"/> is on. The process title tells the next agent

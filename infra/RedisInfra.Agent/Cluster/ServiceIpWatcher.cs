@@ -1,7 +1,8 @@
 using System.Net;
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Looks up the IP of the member's Service. It has a loop of its own, so that no start and no failover waits for DNS.

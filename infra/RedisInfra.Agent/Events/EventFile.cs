@@ -1,9 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Events;
 
 /// <summary>
 /// A copy of the <see cref="EventRecorder"/>'s history. The copy in the pod's memory is for the next agent of this pod,

@@ -1,7 +1,9 @@
-using RedisInfra.Model.Events;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Events;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Events;
 
 /// <summary>
 /// Keeps the agent's decisions and its server's role in memory, for <c>redisinfra events</c> and for Prometheus. It

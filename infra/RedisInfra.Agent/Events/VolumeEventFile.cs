@@ -1,4 +1,7 @@
-namespace RedisInfra.Agent;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Storage;
+
+namespace RedisInfra.Agent.Events;
 
 /// <summary>The <see cref="EventFile"/> in a data folder. Only the holder of the folder's lease writes it.</summary>
 internal sealed class VolumeEventFile(Pod pod, OwnedFolder folder)

@@ -1,7 +1,8 @@
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Pods.Planning;
+using RedisInfra.Contract.Memory;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Memory;
 
 /// <summary>What the memory guard has done since the agent started, for status and for Prometheus.</summary>
 internal sealed record GuardRecord

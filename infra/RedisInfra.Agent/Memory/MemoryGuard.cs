@@ -1,10 +1,13 @@
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Memory.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Memory;
 
 /// <summary>
 /// Keeps a server below the memory limit of its container, and executes the decisions of <see cref="GuardPlanner"/>.

@@ -1,8 +1,9 @@
-using RedisInfra.Model.Memory;
+using RedisInfra.Agent.Memory.Planning;
+using RedisInfra.Agent.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Memory;
 
 /// <summary>
 /// Asks a server about its memory. A server that runs a long command or loads its AOF answers late, while its memory

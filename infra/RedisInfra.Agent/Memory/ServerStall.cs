@@ -1,6 +1,7 @@
+using RedisInfra.Agent.Servers;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Memory;
 
 /// <summary>
 /// Slows the clients of a master that must not be paused, by keeping the master busy with scripts. Between two stalls,

@@ -1,6 +1,7 @@
+using RedisInfra.Agent.Servers;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Memory;
 
 /// <summary>
 /// Slows the writers of a master. It keeps writes paused, and now and then gives each waiting client one turn. It never

@@ -1,11 +1,14 @@
 using System.Globalization;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Placement;
 
 /// <summary>Tells the coordinator where this member runs, and whether roles may change now.</summary>
 internal sealed class RoleReporter(ServerFiles files, LocalServer server)
@@ -45,7 +48,7 @@ internal sealed class RoleReporter(ServerFiles files, LocalServer server)
     private async Task<AgentRoleReport?> ReadAsync(bool checksClients, CancellationToken cancellationToken)
     {
         var hasHoldingClient = checksClients && await server.HasClientAsync(HoldingClients.Contains, cancellationToken);
-        var status = await ClusterMemberStatus.ReadAsync(server.SendManyAsync);
+        var status = await MemberStatusReader.ReadAsync(server.SendManyAsync);
         if (status is not { Info: { } info, Nodes: { } nodes })
             return null;
         var known = NodeTable.Parse(nodes);
@@ -59,7 +62,7 @@ internal sealed class RoleReporter(ServerFiles files, LocalServer server)
             Declines = status.Declines || status.HasDiskError,
         };
         var readyFor = _readySince is { } since ? _pod.Time.GetElapsedTime(since) : TimeSpan.Zero;
-        return new(role, ClusterFingerprint.OfRoles(known.Lines), readyFor)
+        return new(role, ViewDigest.OfRoles(known.Lines), readyFor)
         {
             IsLeaving = _pod.IsLeaving,
             IsHeld = hasHoldingClient || Now <= ReadEndOfHold(),

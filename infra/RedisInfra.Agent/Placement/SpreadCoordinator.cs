@@ -1,9 +1,14 @@
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Placement.Spreading;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Placement.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Redis.ClusterNodes;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Placement;
 
 /// <summary>
 /// Spreads the masters of a Redis Cluster as <see cref="SpreadPlanner"/> decides, while this member is the coordinator.
@@ -61,7 +66,7 @@ internal sealed class SpreadCoordinator(ServerFiles files, LocalServer server, C
             return known.Self is { HasSlots: true } ? s_intervalOfOtherMasters : s_interval;
         }
 
-        var view = ClusterFingerprint.OfRoles(known.Lines) + ClusterFingerprint.OfAddresses(known.Lines);
+        var view = ViewDigest.OfRoles(known.Lines) + ViewDigest.OfAddresses(known.Lines);
         _schedule = _schedule.Seen(view, Now);
         if (Now >= _schedule.DueAt)
         {
@@ -80,7 +85,7 @@ internal sealed class SpreadCoordinator(ServerFiles files, LocalServer server, C
         if (SpreadPlanner.FindObstacle(known, hosts.Length) is { } obstacle)
             return new SpreadDecision.Wait(obstacle);
 
-        var answers = await QueryUntilObstacleAsync(hosts, ClusterFingerprint.OfRoles(known.Lines));
+        var answers = await QueryUntilObstacleAsync(hosts, ViewDigest.OfRoles(known.Lines));
         var decision = SpreadPlanner.Next(known, hosts, answers);
         if (decision is not SpreadDecision.SwitchOver { Step: var step })
             return decision;

@@ -1,7 +1,10 @@
-using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Sentinel;
+using RedisInfra.Contract.Servers;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>
 /// Executes the decisions of <see cref="MasterFence"/>. The fence is only a setting of the running server, so it

@@ -1,6 +1,6 @@
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Sentinel;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>The part of a member's report whose changes other agents and proxies must learn at once.</summary>
 internal sealed record MemberNews(

@@ -1,8 +1,10 @@
-using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Sentinel;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Creates the report about this pod's member. Other agents can ask for it at any time.</summary>
 internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms)

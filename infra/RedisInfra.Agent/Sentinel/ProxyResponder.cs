@@ -1,7 +1,8 @@
 using System.Net;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Sentinel;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Answers the health checks of HAProxy from the latest report, which costs the server nothing.</summary>
 /// <param name="time">The clock.</param>

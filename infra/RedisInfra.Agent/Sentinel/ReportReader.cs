@@ -1,9 +1,9 @@
 using System.Globalization;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Queries a server of a Sentinel set for the report that agents exchange about it.</summary>
 /// <param name="host">The host name of the server's pod.</param>

@@ -1,12 +1,15 @@
 using System.Globalization;
 using System.Net;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Starts a Sentinel, and executes the decisions of <see cref="SentinelPlanner"/>.</summary>
 internal sealed class SentinelSupervisor : RedisSupervisor

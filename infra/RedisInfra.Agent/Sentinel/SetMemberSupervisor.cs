@@ -1,13 +1,16 @@
 using System.Net;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
-using RedisInfra.Model.Shared;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Supervises a member of a Sentinel set, and executes the decisions of <see cref="MemberPlanner"/>.</summary>
 internal sealed class SetMemberSupervisor : ServerSupervisor

@@ -1,7 +1,9 @@
 using System.Net;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Another pod of the Sentinel set.</summary>
 internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string host)

@@ -1,10 +1,13 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Queries the other pods of a Sentinel set for their reports, and answers their questions.</summary>
 internal sealed class SetPeers

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>The terms of a member's data, on the member's volume.</summary>
 internal sealed partial class TermFile

@@ -1,9 +1,11 @@
 using System.IO.Enumeration;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>The server's files on the volume.</summary>
 internal sealed class DataFolder(Pod pod)

@@ -1,10 +1,10 @@
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>
 /// Gives a server the <see cref="RestoreHeadroom"/> while it has the marker of a declared restore. The restore's Job
@@ -25,7 +25,7 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
         if (files.State.DriftBaseline is not { } baseline || !baseline.Settings.TryGetValue(Setting, out var expected))
             return;
 
-        var declared = DeclaredServers.AmountOf(files.DeclaredValue(Setting, "0")) ?? 0;
+        var declared = ConfigText.AmountOf(files.DeclaredValue(Setting, "0")) ?? 0;
         var usual = $"{declared}";
         var raised = $"{RestoreHeadroom.Raise(declared)}";
         if (declared == 0 || (!IsRestoreDeclared && expected != raised))

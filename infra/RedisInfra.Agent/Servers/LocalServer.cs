@@ -1,12 +1,13 @@
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>The agent's one connection to the server in its pod.</summary>
 internal sealed class LocalServer(ServerFiles files)

@@ -1,7 +1,8 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>Logs and remembers a <see cref="StalePromotion"/> of this pod's server.</summary>
 internal sealed class PromotionWatch(Pod pod)

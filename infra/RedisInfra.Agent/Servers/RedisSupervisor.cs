@@ -1,8 +1,9 @@
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>Supervises a Redis server or a Sentinel: it reloads what the pod mounts, and answers calls.</summary>
 internal abstract class RedisSupervisor : Supervisor

@@ -1,11 +1,13 @@
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Agent.Memory.Planning;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>Gives a running server the users, settings, ports and certificates that the pod mounts.</summary>
 internal sealed class Reloader(ServerFiles files, LocalServer server)

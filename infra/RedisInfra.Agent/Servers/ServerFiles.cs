@@ -1,12 +1,14 @@
 using System.Net;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Security;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Security.Planning;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>
 /// The files of a Redis server or a Sentinel: its mounted configuration, its data folder, and the state that the agent

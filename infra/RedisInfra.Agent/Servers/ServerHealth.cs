@@ -1,9 +1,11 @@
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Pods.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>Answers <see cref="AgentCall.CheckHealth"/> for a Redis server or a Sentinel.</summary>
 internal sealed class ServerHealth(ServerFiles files, LocalServer server)

@@ -1,14 +1,17 @@
 using System.Net;
-using RedisInfra.Model.Errors;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Memory;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Servers;
 
 /// <summary>Supervises a Redis server, and executes the decisions of <see cref="ServerPlanner"/>.</summary>
 internal class ServerSupervisor : RedisSupervisor
@@ -116,7 +119,7 @@ internal class ServerSupervisor : RedisSupervisor
             return new(
                 AgentOutcome.Refused,
                 "these files can't be repaired, so nothing was changed. Restore a backup if you have one. "
-                + DestructiveAdvice.DiscardDamagedFiles(Pod.Name));
+                + AgentAdvice.DiscardDamagedFiles(Pod.Name));
         }
 
         // The peer would copy the repaired files, and lose the writes that only the peer still has.
@@ -125,8 +128,8 @@ internal class ServerSupervisor : RedisSupervisor
             return new(
                 AgentOutcome.Refused,
                 $"nothing was changed, because {peer} has data, too. It may take over within a minute. Otherwise, "
-                + $"either its data or the damaged files have to go. {DestructiveAdvice.DiscardDamagedFiles(Pod.Name)}."
-                + $" {DestructiveAdvice.DeleteVolume(peer, Evidence.None)}");
+                + $"either its data or the damaged files have to go. {AgentAdvice.DiscardDamagedFiles(Pod.Name)}."
+                + $" {AgentAdvice.CheckVolume(peer)}");
         }
 
         return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");

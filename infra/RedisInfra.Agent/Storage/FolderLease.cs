@@ -1,8 +1,9 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Storage.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Storage;
 
 /// <summary>The lease of a data folder. It does what <see cref="LeasePlanner"/> decides.</summary>
 /// <param name="pod">This pod.</param>

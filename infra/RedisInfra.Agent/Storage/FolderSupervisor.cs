@@ -1,11 +1,15 @@
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Storage.Planning;
+using RedisInfra.Agent.Zookeeper;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Storage;
 
 /// <summary>
 /// Wraps the supervisor of a server whose data folders outlive the pod (ADR 0031). The inner supervisor is only created
@@ -177,7 +181,7 @@ internal sealed class FolderSupervisor : Supervisor
         return holdsAll;
     }
 
-    private bool TryToPrepare(OwnedFolder folder, FolderAssignment assignment, DeclaredServers configuration)
+    private bool TryToPrepare(OwnedFolder folder, FolderAssignment assignment, ServerLimits configuration)
     {
         var report = folder.Read();
         var action = FolderRules.Decide(report, assignment, configuration);
@@ -200,16 +204,16 @@ internal sealed class FolderSupervisor : Supervisor
     /// Reads the declared limits. The version is left out, because it isn't known before the server runs. Redis itself
     /// refuses files that are too new.
     /// </summary>
-    private DeclaredServers ReadConfiguration()
+    private ServerLimits ReadConfiguration()
     {
         if (_kind == ServerKind.Zookeeper)
             return new();
         var settings = ConfigText.Settings(Pod.ReadMounted(PodLayout.Config));
-        var databases = DeclaredServers.AmountOf(settings.GetValueOrDefault("databases", ""));
+        var databases = ConfigText.AmountOf(settings.GetValueOrDefault("databases", ""));
         return new()
         {
-            MaxMemory = DeclaredServers.AmountOf(settings.GetValueOrDefault("maxmemory", "")) ?? 0,
-            Databases = (int?)databases ?? DeclaredServers.UsualDatabases,
+            MaxMemory = ConfigText.AmountOf(settings.GetValueOrDefault("maxmemory", "")) ?? 0,
+            Databases = (int?)databases ?? ServerLimits.UsualDatabases,
         };
     }
 

@@ -1,6 +1,7 @@
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Storage;
 
 /// <summary>Runs in a short-lived pod without a server. It describes the data folders, and changes nothing.</summary>
 internal sealed class InspectionSupervisor(Pod pod) : Supervisor(pod)

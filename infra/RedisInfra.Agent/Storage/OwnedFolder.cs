@@ -1,9 +1,12 @@
 using System.IO.Enumeration;
 using System.Text.Json;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Zookeeper;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Storage;
 
 /// <summary>A data folder that outlives the pod, with its record and its lease.</summary>
 internal sealed class OwnedFolder

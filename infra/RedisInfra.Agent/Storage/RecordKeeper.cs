@@ -1,6 +1,8 @@
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Contract.Storage;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Storage;
 
 /// <summary>
 /// Keeps the records of a running server's folders up to date. It has a loop of its own, so that neither a hanging

@@ -1,7 +1,8 @@
 using System.Net;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>
 /// Listens to Sentinels, so that a proxy asks for the new master as soon as a Sentinel announces a switch.

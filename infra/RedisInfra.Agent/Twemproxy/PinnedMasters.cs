@@ -1,6 +1,7 @@
 using System.Net;
+using RedisInfra.Agent.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>
 /// Pins the address of a shard's new master in nutcracker's hosts file, so that nutcracker follows a failover without

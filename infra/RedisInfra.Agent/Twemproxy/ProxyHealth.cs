@@ -1,8 +1,9 @@
 using System.Net;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Twemproxy.Planning;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>Uses a proxy as a client would, and reads its metrics.</summary>
 internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills kills)

@@ -1,8 +1,9 @@
 using System.Text.Json;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>
 /// Logs and counts the processes of a proxy that end unexpectedly. The agent starts them again at once, so Kubernetes

@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>Starts and ends nutcracker and HAProxy. The files on their command lines identify them.</summary>
 internal sealed class ProxyProcesses(Pod pod)

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Proxies;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>Queries shards for their ring, and the Sentinels of shards with replicas for their master.</summary>
 internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)

@@ -1,7 +1,8 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>Supervises a proxy of twemproxy, and executes the decisions of <see cref="ProxyPlanner"/>.</summary>
 internal sealed class ProxySupervisor : Supervisor

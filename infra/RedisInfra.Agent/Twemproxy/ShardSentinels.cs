@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Twemproxy;
 
 /// <summary>A proxy's connections to the Sentinels of its shards. They also work while DNS is down.</summary>
 internal sealed class ShardSentinels(Pod pod)

@@ -2,12 +2,12 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Zookeeper;
-using RedisInfra.Model.Zookeeper.Members;
-using RedisInfra.Model.Zookeeper.Storage;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Zookeeper.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Zookeeper;
 
 /// <summary>The files of a ZooKeeper server. They are only changed while the server doesn't run.</summary>
 internal sealed class ZookeeperFiles(Pod pod)

@@ -1,15 +1,15 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Security;
-using RedisInfra.Model.Zookeeper;
-using RedisInfra.Model.Zookeeper.Members;
-using RedisInfra.Model.Zookeeper.Storage;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Security.Planning;
+using RedisInfra.Agent.Zookeeper.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Agent;
+namespace RedisInfra.Agent.Zookeeper;
 
 /// <summary>Starts a ZooKeeper server as <see cref="JoinPlanner"/> decides, and watches it.</summary>
 internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Supervisor(pod)

@@ -1,7 +1,6 @@
 using System.CommandLine;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Backups;

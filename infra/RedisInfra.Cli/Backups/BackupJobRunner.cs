@@ -3,10 +3,11 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -111,7 +112,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     private static bool AffectsHolds(string[] command, LogLine result) => command switch
     {
         [BackupLayout.ReleaseCommand or BackupLayout.DeleteCommand, ..] => true,
-        [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(HoldErrors.KeysDropped)),
+        [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(SharedErrors.KeysDropped)),
         _ => false,
     };
 

@@ -1,6 +1,6 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
@@ -84,9 +84,9 @@ internal static class BackupTable
             $"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.",
         { ForeignBecause: not null } => null,
         { SignatureFault: SignatureFault.Missing } =>
-            $"{row.Id} isn't signed, so it is neither used nor deleted ({BackupErrors.NotSigned.Code}).",
+            $"{row.Id} isn't signed, so it is neither used nor deleted ({SharedErrors.NotSigned.Code}).",
         { SignatureFault: SignatureFault.Wrong } =>
-            $"{row.Id} isn't signed with this key, so it is neither used nor deleted ({BackupErrors.WrongKey.Code}).",
+            $"{row.Id} isn't signed with this key, so it is neither used nor deleted ({SharedErrors.WrongKey.Code}).",
         _ => null,
     };
 }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -46,6 +46,6 @@ internal static class FingerprintCommand
         }
 
         static DiagnosticException Refusal(string text) =>
-            new(BackupKeyErrors.NoKeyGiven.At("backup fingerprint", text));
+            new(BackupErrors.NoKeyGiven.At("backup fingerprint", text));
     }
 }

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Backups;

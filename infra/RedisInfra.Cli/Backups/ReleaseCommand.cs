@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Cli.Backups;
 

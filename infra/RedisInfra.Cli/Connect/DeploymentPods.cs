@@ -1,10 +1,10 @@
 using k8s.Models;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;

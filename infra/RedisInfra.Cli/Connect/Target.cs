@@ -1,7 +1,7 @@
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Connect;

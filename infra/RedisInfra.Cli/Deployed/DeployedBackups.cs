@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Jobs;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

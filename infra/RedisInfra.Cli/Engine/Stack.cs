@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Engine;

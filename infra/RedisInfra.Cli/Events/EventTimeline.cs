@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using RedisInfra.Model.Events;
+using RedisInfra.Contract.Events;
 
 namespace RedisInfra.Cli.Events;
 

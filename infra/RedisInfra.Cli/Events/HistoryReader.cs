@@ -1,12 +1,12 @@
 using k8s.Models;
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
-using RedisInfra.Model.Events;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Events;

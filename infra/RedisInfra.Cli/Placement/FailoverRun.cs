@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 using Spectre.Console;

@@ -2,6 +2,7 @@ using k8s.Models;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Errors;
@@ -10,7 +11,6 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement.Recovery;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

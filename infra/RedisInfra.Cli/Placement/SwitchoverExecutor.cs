@@ -1,7 +1,7 @@
 using RedisInfra.Admin.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Waiting;
 

@@ -1,8 +1,8 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement.Recovery;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 using Spectre.Console;

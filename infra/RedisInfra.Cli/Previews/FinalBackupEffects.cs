@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;

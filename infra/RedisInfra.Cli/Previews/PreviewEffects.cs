@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Cli.Previews.PlannedStep;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
@@ -10,11 +10,11 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 using static RedisInfra.Cli.Status.StatusCell;
 
 namespace RedisInfra.Cli.Status;
@@ -231,7 +231,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         Number("held", CountHeld(backups.CronJob)) with { IsHiddenIfEmpty = true },
     ];
 
-    private int? CountHeld(string cronJob) => HoldReport.FindCurrent(
+    private int? CountHeld(string cronJob) => JobHistory.FindHolds(
         observation.FindHistory(cronJob), observation.FindHistory(BackupLayout.HoldCheckOf(cronJob)))?.Held;
 
     private StatusCell LastSuccessOf(string column, string cronJob)
@@ -281,7 +281,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
     /// <summary>The memory that a server compares with its maxmemory, that limit, and their ratio.</summary>
     private static StatusCell[] MemoryOf(InfoText? info)
     {
-        long? used = info is null ? null : FullMemory.UsedBy(info);
+        var used = info?.CountedMemory;
         long? limit = info?.Number("maxmemory") is long bytes and > 0 ? bytes : null;
         return
         [

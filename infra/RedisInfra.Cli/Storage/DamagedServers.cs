@@ -1,6 +1,7 @@
 using k8s.Models;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Cli.Takeover;
 

@@ -1,5 +1,5 @@
 using System.Numerics;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;

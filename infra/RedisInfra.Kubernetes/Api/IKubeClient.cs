@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Kubernetes;
 

@@ -2,13 +2,12 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -179,10 +178,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// </summary>
     public DiagnosticException AddAdvice(DiagnosticException failure, string advice)
     {
-        if (failure is UnreachableException || failure.Has(BackupErrors.JobFailed))
-            return failure.WithRemedy(BackupErrors.JobFailed, advice);
+        if (failure is UnreachableException || failure.Has(SharedErrors.JobFailed))
+            return failure.WithRemedy(SharedErrors.JobFailed, advice);
 
-        var consequence = BackupErrors.JobFailed.At($"{Namespace}/{Name}", "The Job has failed.", remedy: advice);
+        var consequence = SharedErrors.JobFailed.At($"{Namespace}/{Name}", "The Job has failed.", remedy: advice);
         return failure.With([.. failure.Diagnostics, consequence]);
     }
 
@@ -217,7 +216,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         List<Diagnostic> findings =
         [
             .. lastLine?.Diagnostics ?? [],
-            BackupErrors.JobFailed.At($"Job {job.Namespace()}/{job.Name()}", text),
+            SharedErrors.JobFailed.At($"Job {job.Namespace()}/{job.Name()}", text),
         ];
         var isRefused = lastLine is { Decision: LogLine.Fail };
         return isRefused ? new DiagnosticException(findings) : new UnreachableException(findings);

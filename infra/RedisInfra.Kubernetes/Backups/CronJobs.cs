@@ -1,8 +1,8 @@
 using k8s.Models;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes.Backups;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -23,7 +23,7 @@ public static class HoldCheck
             await runJob(BackupLayout.HoldCommand, linked.Token);
             return new();
         }
-        catch (DiagnosticException failure) when (failure.Diagnostics[0].Is(HoldErrors.KeysDropped))
+        catch (DiagnosticException failure) when (failure.Diagnostics[0].Is(SharedErrors.KeysDropped))
         {
             // The Job fails on purpose while a backup is held.
             return new(Hold: failure.Diagnostics[0]);

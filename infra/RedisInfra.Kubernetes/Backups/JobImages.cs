@@ -1,8 +1,7 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes.Backups;
@@ -22,7 +21,7 @@ internal static class JobImages
             var hasFailed = failedPulls.Exists(reason => reason.Message.StartsWith(image, StringComparison.Ordinal));
             if (hasFailed && SettingOf(container["name"].Text(), job.ReadSettings()) is { } setting)
             {
-                yield return BackupStorageErrors.ImageUnavailable.At(
+                yield return BackupErrors.ImageUnavailable.At(
                     job.Name, $"The {image} can't be pulled.",
                     remedy: $"Set {setting} to a copy in a registry that works, or correct pod.pullSecrets.");
             }

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Kubernetes.Backups;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Kubernetes.Backups;
 

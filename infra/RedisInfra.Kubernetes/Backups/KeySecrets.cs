@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Kubernetes.Backups;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using k8s.Models;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;

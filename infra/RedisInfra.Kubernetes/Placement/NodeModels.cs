@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using k8s.Models;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Kubernetes.Placement;
 

@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes.Readiness;

@@ -1,19 +1,20 @@
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Errors;
 
 /// <summary>
-/// The only source of advice that can destroy data: to empty or reset a server, to delete a PVC, a pod or files, or to
+/// The source of advice that can destroy data: to empty or reset a server, to delete a PVC, a pod or files, or to
 /// allow a loss. People follow advice in the middle of an outage, so a step is only named with <see cref="Evidence"/>
 /// that it loses nothing. Without evidence, the advice says what is unknown and how to find out. A loss that the user
-/// may intend is offered together with what would be lost.
+/// may intend is offered together with what would be lost. The only other source is <see cref="AgentAdvice"/>.
 /// </summary>
 /// <remarks>
 /// Each method returns sentences without the last full stop, as <see cref="Diagnostic.Remedy"/> needs.
 /// </remarks>
 public static class DestructiveAdvice
 {
-    private const string Guide = "docs/how-to/delete-data.md";
+    private const string Guide = AgentAdvice.Guide;
 
     /// <summary>Advice for a server whose keys are in the way.</summary>
     /// <param name="server">The server, or a phrase for several: "these servers".</param>
@@ -39,15 +40,7 @@ public static class DestructiveAdvice
     public static string DeleteVolume(string member, Evidence evidence) => Choose(
         evidence,
         step: $"Delete the PVC and the pod of {member}",
-        otherwise: $"It isn't known whether the volume of {member} has the last copy of some data. Check its pod and "
-            + $"its node with kubectl get pods -o wide: see {Guide}#replace-a-lost-volume");
-
-    /// <summary>Advice for an absent member that others wait for. Its node may only be off for a while.</summary>
-    /// <param name="member">The member, or a phrase for it.</param>
-    public static string GiveUpAbsentMember(string member) =>
-        $"If the node of {member} is down, bring it back, which loses nothing: kubectl get pods -o wide names the "
-        + "node. The member's volume may have the last copy of some data. Only if the node or its disk is gone for "
-        + $"good, see {Guide}#replace-a-lost-volume";
+        otherwise: AgentAdvice.CheckVolume(member));
 
     /// <summary>Advice for members that share a node or zone which their volumes can't leave.</summary>
     public static string ReplacePinnedVolume() =>
@@ -122,31 +115,6 @@ public static class DestructiveAdvice
 
     // The following steps do lose data. The user may intend that, so each says exactly what is lost.
 
-    /// <summary>Offers a loss that the user may intend.</summary>
-    /// <param name="loss">Exactly what would be lost, as a noun phrase: "the 1,200 keys of cache-0".</param>
-    /// <param name="code">The code that allows this change and no other.</param>
-    public static string AllowLoss(string loss, string code) =>
-        $"To accept the loss of {loss}, add {code} to allowDataLoss";
-
-    /// <summary>Offers a loss of keys, which a cache may also allow once and for all.</summary>
-    /// <inheritdoc cref="AllowLoss" path="/param"/>
-    public static string AllowLossOfKeys(string loss, string code) =>
-        $"{AllowLoss(loss, code)}. For a cache, the value always allows every such loss";
-
-    /// <summary>Offers to overrule a check that may be wrong.</summary>
-    /// <param name="loss">
-    /// What is lost if the check is right, as a noun phrase; null if servers would only be down, and no data would be
-    /// lost.
-    /// </param>
-    /// <param name="code">The code that allows this change and no other.</param>
-    public static string AllowRisk(string? loss, string code)
-    {
-        var consequence = loss is null
-            ? "a server that restarts stays down until you roll the change back"
-            : $"you lose {loss}";
-        return $"If you are sure that the change works, add {code} to allowDataLoss. If it doesn't, {consequence}";
-    }
-
     /// <summary>Offers to change a twemproxy ring without moving its keys.</summary>
     /// <param name="shards">The shards whose keys would be lost.</param>
     public static string RemapRing(string shards) =>
@@ -171,22 +139,6 @@ public static class DestructiveAdvice
         $"If the disk can be recovered, bring the node back. To accept the loss of all data that only {pod} has, run "
         + $"`redisinfra replace-node NODE --accept-data-loss {pod}`. A backup can then be restored: see "
         + "docs/how-to/restore.md";
-
-    /// <summary>Offers to end the protection of the last backup before a drop of keys.</summary>
-    /// <param name="id">The held backup.</param>
-    public static string ReleaseBackup(string id) =>
-        "Only if the keys are back, or aren't needed, accept that their last backup expires: run "
-        + $"`redisinfra backup release --backup {id}`";
-
-    /// <summary>Offers to delete a backup that retention would keep.</summary>
-    public static string DeleteProtectedBackup(string id) =>
-        $"To accept the loss of all keys that only this backup has, run `redisinfra backup delete --backup {id} "
-        + "--force`";
-
-    /// <summary>Offers to make room in a full backup storage.</summary>
-    public static string DeleteBackups() =>
-        "To accept the loss of older backups instead, lower the numbers in backups.keep, or use redisinfra backup "
-        + "delete: see docs/how-to/backups.md#when-the-target-is-full";
 
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>
@@ -217,12 +169,6 @@ public static class DestructiveAdvice
         "To use another export, or a new address of the NFS server, destroy the deployment or remove the pool, and "
         + "then declare it with the new values. That keeps all files, but loses the keys of servers without "
         + "persistence: see docs/how-to/nfs.md#moving-to-another-export";
-
-    /// <summary>Offers to start a server without its damaged files, which stay on its volume.</summary>
-    /// <param name="pod">The server's pod.</param>
-    public static string DiscardDamagedFiles(string pod) =>
-        $"To accept the loss of all data that only the damaged files of {pod} have, run: "
-        + $"redisinfra repair data --discard {pod}";
 
     /// <summary>Offers the two ways to start on a data folder that doesn't fit. Neither deletes a file.</summary>
     /// <param name="loss">What the servers lack if they start without the files, as a noun phrase.</param>

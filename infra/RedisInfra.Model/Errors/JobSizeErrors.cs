@@ -11,11 +11,4 @@ public static class JobSizeErrors
             + "still suffice, this is a warning.",
         Cause: "",
         Remedy: "Raise the setting, or remove it: it then follows from the size of the data.");
-
-    public static readonly DiagnosticDescriptor ScratchFull = new(
-        "RI7082",
-        Text: "A Job has stopped, because its snapshots don't fit into its scratch space, or would fill the disk of "
-            + "its node.",
-        Cause: "",
-        Remedy: "Set scratchSize, so that Jobs get a PVC that is large enough for the snapshots of all shards.");
 }

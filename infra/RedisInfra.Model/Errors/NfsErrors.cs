@@ -11,20 +11,6 @@ public static class NfsErrors
         Cause: "If the NFS server is slow for a minute, such a mount loses writes that Redis has acknowledged.",
         Remedy: "Use the option hard, which waits for the NFS server.");
 
-    public static readonly DiagnosticDescriptor NotWritable = new(
-        "RI2611",
-        Text: "A test pod or an init container can't write to a member's folder on an NFS export.",
-        Cause: "",
-        Remedy: "On the NFS server, export the folder with rw. Make the pod's user the owner of the folder, or let the "
-            + "export squash all users to its owner.");
-
-    public static readonly DiagnosticDescriptor ExportFull = new(
-        "RI2613",
-        Text: "An init container reports that the NFS export is full, or that its quota is used up.",
-        Cause: "The server starts anyway, so that its data can be read.",
-        Remedy: "Free some space on the NFS server.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor MountFailed = new(
         "RI2622",
         Text: "A test pod can't mount an NFS export, or the folder of a member.",

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health;
@@ -27,7 +28,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     {
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
         var restores = observation.UnfinishedRestores.Select(
-            restore => new Finding(HealthLevel.Failing, UnfinishedRestore.Finding(restore.Name, restore.Summary)));
+            restore => new Finding(HealthLevel.Failing, RestoreSecret.Unfinished(restore.Name, restore.Summary)));
         var waiting = observation.WaitingRestores.Select(
             restore => new Finding(HealthLevel.AtRisk, UnfinishedRestore.Unconfirmed(restore)));
         List<Finding> findings = [.. waiting, .. ObjectRules.Check(declaration, observation), .. restores, .. gaps];

@@ -1,7 +1,6 @@
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Health;
@@ -32,7 +31,7 @@ public sealed record DeploymentTotals(
             Shards: shards.Count,
             CountedShards: masters.Count,
             Keys: masters.Sum(info => info.KeyCount),
-            MemoryBytes: masters.Sum(FullMemory.UsedBy),
+            MemoryBytes: masters.Sum(info => info.CountedMemory),
             MaxMemoryBytes: limits.Contains(0) ? null : limits.Sum());
     }
 }

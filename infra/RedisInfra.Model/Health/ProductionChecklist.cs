@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Placement;
 
 namespace RedisInfra.Model.Placement;
 

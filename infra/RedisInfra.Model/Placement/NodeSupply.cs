@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Placement;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Placement;

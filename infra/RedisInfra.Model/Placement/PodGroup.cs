@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Placement;

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Placement;
+
 namespace RedisInfra.Model.Placement;
 
 /// <summary>A node whose labels and lasting taints allow the pods of a workload.</summary>

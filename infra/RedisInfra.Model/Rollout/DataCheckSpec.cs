@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Rollout;
@@ -30,17 +31,17 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// </summary>
     public string? FoldersSecret { get; init; }
 
-    /// <inheritdoc cref="DeclaredServers.MaxMemory"/>
+    /// <inheritdoc cref="ServerLimits.MaxMemory"/>
     public long MaxMemory { get; init; }
 
-    /// <inheritdoc cref="DeclaredServers.Backlog"/>
+    /// <inheritdoc cref="ServerLimits.Backlog"/>
     public long? Backlog { get; init; }
 
     /// <inheritdoc cref="DeclaredServers.Policy"/>
     public string Policy { get; init; } = "noeviction";
 
-    /// <inheritdoc cref="DeclaredServers.Databases"/>
-    public int Databases { get; init; } = DeclaredServers.UsualDatabases;
+    /// <inheritdoc cref="ServerLimits.Databases"/>
+    public int Databases { get; init; } = ServerLimits.UsualDatabases;
 
     /// <inheritdoc cref="DeclaredServers.Masters"/>
     public int Masters { get; init; } = 1;
@@ -48,7 +49,7 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// <inheritdoc cref="DeclaredServers.Persists"/>
     public bool Persists { get; init; }
 
-    /// <inheritdoc cref="DeclaredServers.HasReplicas"/>
+    /// <inheritdoc cref="ServerLimits.HasReplicas"/>
     public bool HasReplicas { get; init; }
 
     /// <summary>Whether the servers belong to a twemproxy pool, whose files record the names of its shards.</summary>

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -267,7 +269,7 @@ public static class DataRules
         if (declared.Persists)
             return null;
 
-        var room = declared.HasReplicas ? MemoryBudget.Loadable(declared.Limit) : declared.MaxMemory;
+        var room = declared.HasReplicas ? ServerLimits.Loadable(declared.Limit) : declared.MaxMemory;
         foreach (var answer in ServerAnswer.From(servers))
         {
             if (answer is not { Server.Pod.IsEphemeral: false, Data.IsSaved: false, Summary.HasSnapshot: true })

@@ -14,13 +14,6 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// </summary>
     public const long Reserve = 32 << 20;
 
-    /// <summary>
-    /// The reserve of a server that is loading its files. It is smaller, because the server has no clients yet.
-    /// </summary>
-    public const long ReserveToLoad = 16 << 20;
-
-    private const long LargestBacklog = 16 << 20;
-
     /// <summary>The default of proto-max-bulk-len.</summary>
     private const long MaxString = 512 << 20;
 
@@ -104,18 +97,12 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
         return this with { Clients = Math.Max(Clients, Replication + extra) };
     }
 
-    /// <summary>repl-backlog-size for this maxmemory.</summary>
-    public static long Backlog(long maxMemory) => Math.Min(LargestBacklog, maxMemory / 8);
-
     /// <summary>
     /// The disk space that this much data can take. A server with persistence has an RDB file and an AOF, writes their
     /// replacements beside them, and lets the AOF grow to 64 MiB. Even without persistence, a replica stores the RDB
     /// file of its first synchronization.
     /// </summary>
     public static long Files(long data, bool persists) => persists ? (64 << 20) + (4 * data) : data;
-
-    /// <summary>The most data that a server with this limit can load.</summary>
-    public static long Loadable(long limit) => (limit - ReserveToLoad) / 11 * 10;
 
     /// <summary>
     /// The largest key that MIGRATE may move. The source needs room for two more copies of it, and the destination for

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -47,7 +49,7 @@ internal static class MemoryRules
 
     private static Risk? CheckLimit(string subject, DeclaredServers declared, List<Load> largestFirst)
     {
-        var room = MemoryBudget.Loadable(declared.Limit);
+        var room = ServerLimits.Loadable(declared.Limit);
         var tooLarge = largestFirst.Find(load => declared.Limit < load.Answer.Server.Limit && load.Bytes > room);
         if (tooLarge is null)
             return null;
@@ -62,7 +64,7 @@ internal static class MemoryRules
 
     private static Risk? CheckMaxMemory(string subject, DeclaredServers declared, List<Load> largestFirst)
     {
-        var backlog = declared.HasReplicas ? declared.Backlog ?? MemoryBudget.Backlog(declared.MaxMemory) : 0;
+        var backlog = declared.HasReplicas ? declared.Backlog ?? ServerLimits.DefaultBacklog(declared.MaxMemory) : 0;
         var room = declared.MaxMemory - backlog;
         var full = largestFirst.FindAll(load => IsOverfull(load, declared.MaxMemory, room));
         if (full.Count == 0)

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
@@ -9,6 +11,15 @@ public abstract record ServerData
 {
     private ServerData()
     {
+    }
+
+    /// <summary>What the server holds, according to a reply to <see cref="AgentCall.Describe"/>.</summary>
+    public static ServerData FromReply(AgentReply reply)
+    {
+        if (reply.Server is not null)
+            return From(reply.Server);
+
+        return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Unreachable(reply.Message);
     }
 
     /// <summary>Reads what an agent reports about its running server.</summary>

@@ -18,25 +18,14 @@ public static class FullMemory
     {
         var maxMemory = info.Number("maxmemory");
         var policy = info.Text("maxmemory_policy");
-        var used = UsedBy(info);
+        var used = info.CountedMemory;
         var hasRoom = maxMemory == 0 || used * 100 < maxMemory * NearlyPercent;
-        if (hasRoom || CanEvict(info) || info.Text("role") != "master")
+        if (hasRoom || EvictionPolicy.CanEvict(info) || info.Text("role") != "master")
             return null;
 
         var isFull = used * 100 >= maxMemory * FullPercent;
         var error = isFull ? ServerErrors.MemoryFull : ServerErrors.MemoryNearlyFull;
         return error.At(
             name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.");
-    }
-
-    /// <summary>The bytes that a server compares with its maxmemory.</summary>
-    public static long UsedBy(InfoText info) => info.Number("used_memory") - info.Number("mem_not_counted_for_evict");
-
-    /// <summary>Whether a server has keys that its policy may evict.</summary>
-    internal static bool CanEvict(InfoText info)
-    {
-        var policy = info.Text("maxmemory_policy");
-        return EvictionPolicy.EvictsAnyKey(policy)
-            || (EvictionPolicy.EvictsOnlyExpiringKeys(policy) && info.ExpiringKeyCount > 0);
     }
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,3 +1,6 @@
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
@@ -109,7 +112,7 @@ public static class FolderPlanner
         StorageErrors.FolderMissing.At(
             subject, $"The data folders of {members} are missing or empty, and no replica has their keys.",
             remedy: "No server was started. Check that these volumes or folders are in their place. "
-                + $"{DestructiveAdvice.AllowLoss($"the keys that {members} had", code)}.");
+                + $"{AgentAdvice.AllowLoss($"the keys that {members} had", code)}.");
 
     /// <summary>
     /// The former size of a destroyed ensemble, if the declared servers are no majority in any list of voters that they

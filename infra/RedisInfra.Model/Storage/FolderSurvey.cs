@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Storage;
+
 namespace RedisInfra.Model.Storage;
 
 /// <summary>What the provider has found out about the data folders of a group of servers.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Storage;
 
 namespace RedisInfra.Model.Storage;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 

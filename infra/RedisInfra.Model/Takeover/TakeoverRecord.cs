@@ -1,4 +1,4 @@
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Model.Takeover;

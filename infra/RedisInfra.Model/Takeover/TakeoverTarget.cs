@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Model.Takeover;
 

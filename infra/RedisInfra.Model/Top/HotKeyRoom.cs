@@ -1,4 +1,3 @@
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Top;
@@ -13,7 +12,7 @@ public static class HotKeyRoom
     public static bool IsEnough(InfoText info)
     {
         var limit = info.Number("maxmemory");
-        var fits = limit == 0 || FullMemory.UsedBy(info) + NeededBytes <= limit;
+        var fits = limit == 0 || info.CountedMemory + NeededBytes <= limit;
         var isLargeCache = EvictionPolicy.EvictsAnyKey(info.Text("maxmemory_policy")) && limit >= 100 * NeededBytes;
         return fits || isLargeCache;
     }

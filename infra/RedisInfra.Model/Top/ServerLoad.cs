@@ -1,5 +1,4 @@
 using System.Globalization;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Top;
@@ -26,7 +25,7 @@ public sealed record ServerLoad(
         var traffic = Increase("total_net_input_bytes") + Increase("total_net_output_bytes");
         return new(
             (long)Math.Round(Increase(Commands) / seconds), 100 * cpuSeconds / seconds, (long)(traffic / seconds),
-            before.KeyCount, FullMemory.UsedBy(before));
+            before.KeyCount, before.CountedMemory);
 
         double Increase(string field) => Read(after, field) - Read(before, field);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Contract.Zookeeper;
 
 namespace RedisInfra.Model.Zookeeper;
 

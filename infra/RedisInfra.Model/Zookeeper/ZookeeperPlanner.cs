@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Zookeeper;
+
 namespace RedisInfra.Model.Zookeeper;
 
 /// <summary>

@@ -2,13 +2,13 @@ using System.Runtime.CompilerServices;
 using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
@@ -115,7 +115,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
                 await ReportAsync(change.Urn, result, withFindings: true);
             }
-            catch (DiagnosticException failure) when (failure.Has(BackupErrors.RestoreUnfinished))
+            catch (DiagnosticException failure) when (failure.Has(SharedErrors.RestoreUnfinished))
             {
                 var finding = UnfinishedRestore.BeforeChange(settings.Deployment, backup.Why, backup.MovesKeys);
                 if (finding.Severity == Severity.Error)
@@ -123,7 +123,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 await log.WarnAsync(change.Urn, finding.ToString());
             }
             catch (DiagnosticException failure)
-                when (backup.MayBeRepair && failure.Has(BackupErrors.NoConsistentSnapshot))
+                when (backup.MayBeRepair && failure.Has(SharedErrors.NoConsistentSnapshot))
             {
                 if (backup.RefusalWithout is { } needsConsent)
                     throw new DiagnosticException(needsConsent);

@@ -1,7 +1,7 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

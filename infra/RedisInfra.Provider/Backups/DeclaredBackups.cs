@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
 

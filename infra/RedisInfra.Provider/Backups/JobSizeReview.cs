@@ -1,9 +1,9 @@
 using k8s.Models;
 using Pulumi;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Placement;
-using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

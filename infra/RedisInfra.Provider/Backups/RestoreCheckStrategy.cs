@@ -1,13 +1,12 @@
 using k8s.Models;
 using Pulumi;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Shared;
@@ -187,7 +186,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         catch (DiagnosticException failure)
         {
             throw failure.WithRemedy(
-                BackupErrors.JobFailed, "No key was written. Correct the cause, and run up again.");
+                SharedErrors.JobFailed, "No key was written. Correct the cause, and run up again.");
         }
     }
 
@@ -210,9 +209,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
         if (serversWithKeys.Count > 0)
         {
-            var refusal = OccupiedServers.Refusal(change.Inputs.Id, Amounts.List(serversWithKeys));
+            var refusal = ShardKeys.Refusal(change.Inputs.Id, Amounts.List(serversWithKeys));
             throw new DiagnosticException(old?.Unfinished() is { } unfinished
-                ? OccupiedServers.AfterUnfinished([refusal], change.Inputs.Id, unfinished)
+                ? UnfinishedRestore.CorrectRefusal([refusal], change.Inputs.Id, unfinished)
                 : [refusal, .. await CompareAsync(client, change, reports, cancellationToken)]);
         }
 

@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Provider.Shared;
 
@@ -56,7 +56,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
         var data = ObjectFacts.SecretData(
             KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
             KeyValuePair.Create(RestoredBackup.Entry, neededBackup ?? ""),
-            KeyValuePair.Create(UnfinishedRestore.Entry, record.Unfinished() ?? ""));
+            KeyValuePair.Create(RestoreSecret.UnfinishedEntry, record.Unfinished() ?? ""));
         return client.WriteAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), Kubernetes, cancellationToken);
     }
 

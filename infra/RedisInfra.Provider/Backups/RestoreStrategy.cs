@@ -1,7 +1,7 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -29,7 +29,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         var record = await inputs.ReadRecordAsync(client, cancellationToken);
         if (record is null or { Stage: RestoreStage.NeedsPlan } || record.Request != inputs.Request)
         {
-            throw new DiagnosticException(BackupErrors.RestoreStopped.At(
+            throw new DiagnosticException(SharedErrors.RestoreStopped.At(
                 inputs.RecordRef.DisplayName, $"The record of the restore has no plan for {inputs.Request}.",
                 remedy: "Run up again for the whole deployment, and not only for some of its resources."));
         }
@@ -64,7 +64,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         // The summary of an interrupted restore stops backups.
         var unfinished = record with { Stage = RestoreStage.NeedsPlan, Interrupted = inputs.Request };
         await inputs.WriteAsync(client, unfinished, cancellationToken);
-        throw new DiagnosticException(BackupErrors.RestoreUnfinished.At(
+        throw new DiagnosticException(SharedErrors.RestoreUnfinished.At(
             inputs.Id, "The record of the restore was deleted before an update saw it finish, so keys may be missing.",
             remedy: "Run up again, which starts the restore again or says why it can't. To give the restore up, "
                 + "remove restore first."));
@@ -87,8 +87,8 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         {
             if (RecordAfter(failure, record) is { } changed)
                 await inputs.WriteAsync(client, changed, cancellationToken);
-            if (failure.Has(BackupErrors.ServersHaveKeys) && record.Unfinished() is { } unfinished)
-                throw failure.With(OccupiedServers.AfterUnfinished(failure.Diagnostics, inputs.Id, unfinished));
+            if (failure.Has(SharedErrors.ServersHaveKeys) && record.Unfinished() is { } unfinished)
+                throw failure.With(UnfinishedRestore.CorrectRefusal(failure.Diagnostics, inputs.Id, unfinished));
             throw job.AddAdvice(failure, "The Job stays until the next up, which continues the restore.");
         }
     }
@@ -98,9 +98,9 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
     /// <param name="before">The record before this update started the Job.</param>
     private static RestoreRecord? RecordAfter(DiagnosticException failure, RestoreRecord before)
     {
-        if (failure.Has(BackupErrors.NothingRestored) || failure.Has(BackupErrors.ServersHaveKeys))
+        if (failure.Has(SharedErrors.NothingRestored) || failure.Has(SharedErrors.ServersHaveKeys))
             return before;
-        return failure.Has(BackupErrors.RestoreStopped)
+        return failure.Has(SharedErrors.RestoreStopped)
             ? before with { Stage = RestoreStage.Begun, Interrupted = before.Plan.Summary }
             : null;
     }

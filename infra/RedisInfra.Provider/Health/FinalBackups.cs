@@ -1,9 +1,11 @@
 using k8s.Models;
 using Pulumi;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;
@@ -67,13 +69,13 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
             remedy: $"{RemedyFor(backup, why)} {DestructiveAdvice.SkipFinalBackup(name, FinalBackup.SkipVariable)}.");
         // The usual advice for an unfinished restore doesn't fit something that is no longer declared.
         var causes = why.Findings.Select(
-            finding => finding.Is(BackupErrors.RestoreUnfinished) ? finding with { Remedy = "" } : finding);
+            finding => finding.Is(SharedErrors.RestoreUnfinished) ? finding with { Remedy = "" } : finding);
         return new DiagnosticException([failure, .. causes]);
     }
 
     private static string RemedyFor(FinalBackup backup, FailureReason why)
     {
-        if (why.Findings.Any(finding => finding.Is(BackupErrors.RestoreUnfinished)))
+        if (why.Findings.Any(finding => finding.Is(SharedErrors.RestoreUnfinished)))
         {
             return $"To back up the keys that are there, declare {backup.Name} without restore and run up, which gives "
                 + "the restore up. Then delete it.";
@@ -85,7 +87,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         // The CronJob doesn't know the servers or the key of an update that hasn't succeeded.
         const string Retry = "Correct the cause, and run the command again.";
         var isPool = backup.Name.Contains('/');
-        if (isPool && why.Findings.Any(finding => finding.Is(BackupKeyErrors.KeyChanged)))
+        if (isPool && why.Findings.Any(finding => finding.Is(SharedErrors.BackupKeyChanged)))
         {
             return $"{Retry} If the update that removes the pool also changes the key, declare the pool again, run up, "
                 + "and then remove the pool.";

@@ -2,17 +2,17 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -130,7 +130,8 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
     {
         foreach (var name in restores)
         {
-            if (_found.GetValueOrDefault((Kinds.Secret, name)).SecretText(UnfinishedRestore.Entry) is [_, ..] summary)
+            var record = _found.GetValueOrDefault((Kinds.Secret, name));
+            if (record.SecretText(RestoreSecret.UnfinishedEntry) is [_, ..] summary)
                 yield return (name, summary);
         }
     }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
@@ -23,8 +24,8 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
     /// </summary>
     private static readonly DiagnosticDescriptor[] s_withoutEffect =
     [
-        HealthErrors.NoSafePlacement, HoldErrors.KeysDropped, BackupErrors.RestoreUnfinished,
-        BackupStorageErrors.RetentionFailing,
+        HealthErrors.NoSafePlacement, SharedErrors.KeysDropped, SharedErrors.RestoreUnfinished,
+        SharedErrors.RetentionFailing,
     ];
 
     /// <summary>Reports the findings as effects.</summary>

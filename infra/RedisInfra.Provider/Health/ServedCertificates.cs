@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Health;

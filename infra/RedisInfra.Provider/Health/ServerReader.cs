@@ -4,6 +4,8 @@ using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;

@@ -1,9 +1,9 @@
 using Pulumi;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

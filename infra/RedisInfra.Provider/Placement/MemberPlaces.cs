@@ -1,12 +1,11 @@
 using k8s.Models;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Placement;

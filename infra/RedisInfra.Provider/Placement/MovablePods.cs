@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using k8s.Models;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Placement;

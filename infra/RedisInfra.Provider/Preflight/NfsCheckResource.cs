@@ -1,4 +1,5 @@
 using Pulumi.Experimental.Provider;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;

@@ -1,10 +1,12 @@
 using System.Text.Json;
 using k8s.Models;
 using Pulumi;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Rollout;
@@ -162,9 +164,9 @@ internal sealed class NfsProbe(
                 + $"server, and run up again.{perMember}");
     }
 
-    private Diagnostic NotWritable(ExportFindings findings) => NfsErrors.NotWritable.At(
+    private Diagnostic NotWritable(ExportFindings findings) => SharedErrors.ExportNotWritable.At(
         spec.Subject, $"A test pod can't write to:{Excerpt.Block(findings.Faults, findings.FaultCount)}",
-        remedy: $"{NfsErrors.NotWritable.Remedy} Then run up again.");
+        remedy: $"{SharedErrors.ExportNotWritable.Remedy} Then run up again.");
 
     private Diagnostic Failed(string reason) => NfsErrors.TestPodFailed.At(
         spec.Subject, $"The test pod that tries the NFS exports has failed: {reason.TrimEnd('.')}.");

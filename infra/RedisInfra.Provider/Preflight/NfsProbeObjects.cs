@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 

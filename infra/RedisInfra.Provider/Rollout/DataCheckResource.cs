@@ -2,7 +2,9 @@ using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;
@@ -66,7 +68,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             cancellationToken);
         var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
         var hasUnusedConsent = restart is not null
-            && old is { Consent.AllowsEmptyRestartOnce: true }
+            && old is { Consent: { } oldConsent }
+            && oldConsent.AllowsOnce(DataErrors.RestartLosesKeys)
             && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastRestarts.Contains(pod.Uid()));
         if (hasUnusedConsent || restarts.Except(lastRestarts).Any())
         {
@@ -100,7 +103,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var consent = DeclaredChange.From(bag)?.Consent;
         var isAlwaysAllowed = Consent.Words(consent?.Allowed ?? "").Contains(Consent.Always);
         var pods = isAlwaysAllowed ? [Consent.Always] : bag.Read<string[]>(RestartsName) ?? [];
-        return [("allowsLoss", new(consent?.AllowsEmptyRestart ?? false)), ("checkedPods", PropertyValues.Texts(pods))];
+        var allowsEmptyRestart = consent?.AllowsLoss(DataErrors.RestartLosesKeys) ?? false;
+        return [("allowsLoss", new(allowsEmptyRestart)), ("checkedPods", PropertyValues.Texts(pods))];
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;

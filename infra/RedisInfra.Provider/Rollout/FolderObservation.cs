@@ -1,5 +1,5 @@
 using k8s.Models;
-using RedisInfra.Model.Storage;
+using RedisInfra.Contract.Storage;
 
 namespace RedisInfra.Provider.Rollout;
 

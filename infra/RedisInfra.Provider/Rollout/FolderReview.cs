@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using k8s.Models;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;

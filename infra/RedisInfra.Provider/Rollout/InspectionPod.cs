@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Rollout;

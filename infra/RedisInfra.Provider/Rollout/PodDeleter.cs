@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
@@ -200,7 +201,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
         var reply = await CallAsync(environment, client, pod, new AgentCall.Describe(), cancellationToken);
-        var server = reply.ToServerData();
+        var server = ServerData.FromReply(reply);
 
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)

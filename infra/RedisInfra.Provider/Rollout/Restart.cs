@@ -1,7 +1,8 @@
 using k8s.Models;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 

@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;

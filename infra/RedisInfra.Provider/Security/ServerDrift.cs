@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -13,7 +14,7 @@ internal static class ServerDrift
         var podsByChange = answers
             .SelectMany(answer => answer.Reply.Drift ?? [], (answer, change) => (answer.Pod, Change: change))
             .GroupBy(entry => entry.Change, entry => entry.Pod);
-        var warnings = podsByChange.Select(pods => pods.Key.Warning(Amounts.List(pods))).ToList();
+        var warnings = podsByChange.Select(pods => ManualChangeRules.Warning(pods.Key, Amounts.List(pods))).ToList();
         var notChecked = UncheckedPods(answers).ToList();
         var mustRevert = warnings.Any(warning => warning.Is(SecurityErrors.ManualChange));
         return new Drift(notChecked.Count > 0 || mustRevert, [.. warnings]) { Unchecked = [.. notChecked] };

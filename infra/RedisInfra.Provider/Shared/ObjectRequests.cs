@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Provider.Shared;
 

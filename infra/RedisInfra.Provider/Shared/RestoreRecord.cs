@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Provider.Shared;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

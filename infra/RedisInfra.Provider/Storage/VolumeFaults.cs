@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;

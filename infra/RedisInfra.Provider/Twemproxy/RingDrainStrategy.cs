@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;

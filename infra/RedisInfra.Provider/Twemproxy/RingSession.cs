@@ -3,8 +3,8 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Provider.Twemproxy;
 

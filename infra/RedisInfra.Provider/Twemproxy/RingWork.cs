@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;

@@ -2,7 +2,7 @@ namespace RedisInfra.Redis.Diagnostics;
 
 /// <summary>
 /// The one declaration of an error or a warning. All descriptors are fields of the classes <c>XErrors</c> in
-/// Model/Errors, and docs/reference/errors.md is generated from them. Each string is one or more complete sentences.
+/// the folders Errors, and docs/reference/errors.md is generated from them. Each string has complete sentences.
 /// </summary>
 /// <param name="Code">"RI" and four digits. A code never changes, so that users can look it up.</param>
 /// <param name="Text">What happened, in general: <c>Some slots have no owner.</c></param>

@@ -24,6 +24,20 @@ public static class ConfigText
     /// <summary>Quotes a string, so that Redis reads it as one word.</summary>
     public static string Quote(string value) => $"\"{value.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"";
 
+    /// <summary>A number as redis.conf has it: "16", "1k" for 1000, "1kb" for 1024. Null for anything else.</summary>
+    public static long? AmountOf(string value)
+    {
+        var text = value.Trim(' ', '"', '\'').ToLowerInvariant();
+        var digits = text.TrimEnd('k', 'm', 'g', 'b');
+        var unit = text[digits.Length..];
+        if (!long.TryParse(digits, out var number))
+            return null;
+
+        var power = unit == "" ? 0 : "bkmg".IndexOf(unit[0]);
+        var factor = unit.Length == 2 ? 1024 : 1000;
+        return (long)(number * Math.Pow(factor, power));
+    }
+
     /// <summary>Splits a line as Redis does: a word may be in double quotes with escapes, or in single ones.</summary>
     /// <exception cref="FormatException">Redis wouldn't start with this line.</exception>
     private static string[] SplitWords(string line)

@@ -44,6 +44,9 @@ public sealed class InfoText
     /// <summary>The memory of keys and values: without the process itself, and without buffers.</summary>
     public long DataMemory => Math.Max(0, Number("used_memory") - s_notData.Sum(Number));
 
+    /// <summary>The bytes that the server compares with its maxmemory.</summary>
+    public long CountedMemory => Number("used_memory") - Number("mem_not_counted_for_evict");
+
     /// <summary>The numbers of the databases that have keys.</summary>
     public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
         .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);

@@ -39,6 +39,22 @@ public static class KeySlot
         return (ushort)crc;
     }
 
+    /// <summary>
+    /// Creates a router that returns the index of the shard that owns a key's slot. Each shard is given as a list of
+    /// slot ranges.
+    /// </summary>
+    public static KeyRouter CreateRouter(string[] shards)
+    {
+        var owners = Enumerable.Repeat(-1, SlotRange.SlotCount).ToArray();
+        foreach (var (index, slots) in shards.Index())
+        {
+            foreach (var slot in SlotSet.Parse(slots))
+                owners[slot] = index;
+        }
+
+        return key => owners[Compute(key)];
+    }
+
     private static ushort[] BuildTable()
     {
         var table = new ushort[256];

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using RedisInfra.Components;
 using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Stacks.Reading;
 

@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;

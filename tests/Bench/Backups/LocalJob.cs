@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Tests;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Bench.Idle;
 

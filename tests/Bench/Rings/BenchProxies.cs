@@ -5,11 +5,12 @@ using System.Net.Sockets;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -6,6 +6,7 @@ using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -2,6 +2,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Bench.Rings;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 
 namespace Kubernetes.Tests.Backups;
 

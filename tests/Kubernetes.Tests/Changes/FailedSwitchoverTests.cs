@@ -1,5 +1,5 @@
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Contract.Pods;
 
 namespace Kubernetes.Tests.Changes;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Events;
+using RedisInfra.Agent.Events.Planning;
 using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Changes;

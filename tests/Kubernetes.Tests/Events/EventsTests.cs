@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
 
 namespace Kubernetes.Tests.Events;
 

@@ -1,5 +1,5 @@
+using RedisInfra.Agent.Storage.Planning;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Storage;
 
 namespace Kubernetes.Tests.Storage;
 

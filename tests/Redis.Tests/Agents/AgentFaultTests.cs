@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Info;
@@ -79,10 +79,11 @@ public sealed class AgentFaultTests : AgentTest
         await AskAsync("SET", "key", "1");
         Signals.KillGroup(Pod.Agent!);
 
-        var data = (await DescribeWithoutAgentAsync()).ToServerData();
+        var data = ServerData.FromReply(await DescribeWithoutAgentAsync());
 
         Assert.True(data is ServerData.RedisServer { IsEmpty: false, IsSaved: true }, $"{data}");
-        Assert.IsType<ServerData.Unreachable>((await DescribeWithoutAgentAsync("another password")).ToServerData());
+        var refused = await DescribeWithoutAgentAsync("another password");
+        Assert.IsType<ServerData.Unreachable>(ServerData.FromReply(refused));
     }
 
     [Theory]

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Files;
 
 namespace Redis.Tests.Agents;

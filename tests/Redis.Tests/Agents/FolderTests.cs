@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Redis.Tests.Servers;
+using RedisInfra.Agent.Storage.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;

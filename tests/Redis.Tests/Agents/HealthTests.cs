@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace Redis.Tests.Agents;
 

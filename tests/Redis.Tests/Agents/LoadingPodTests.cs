@@ -1,5 +1,5 @@
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace Redis.Tests.Agents;
 

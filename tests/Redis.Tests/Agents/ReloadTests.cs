@@ -1,6 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;

@@ -1,7 +1,7 @@
 using Redis.Tests.ClusterMembers;
 using Redis.Tests.SentinelSets;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Agents;

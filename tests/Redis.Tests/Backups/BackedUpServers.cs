@@ -3,11 +3,12 @@ using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Backups;

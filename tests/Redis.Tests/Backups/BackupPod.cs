@@ -2,13 +2,10 @@ using System.Diagnostics;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 
 namespace Redis.Tests.Backups;
 
@@ -90,7 +87,7 @@ internal sealed class BackupPod : IAsyncDisposable
 
     /// <summary>Mounts the record of a restore; with an empty summary, that restore has finished.</summary>
     public void RecordUnfinishedRestore(string summary) =>
-        MountFile($"{UnfinishedRestore.Folder}/{UnfinishedRestore.Entry}", summary);
+        MountFile($"{RestoreSecret.Folder}/{RestoreSecret.UnfinishedEntry}", summary);
 
     /// <summary>Mounts an entry of a Secret.</summary>
     public void MountFile(string path, string text)

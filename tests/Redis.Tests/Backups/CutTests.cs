@@ -1,12 +1,12 @@
 using Redis.Tests.Migration;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 

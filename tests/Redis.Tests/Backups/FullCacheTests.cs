@@ -1,16 +1,16 @@
 using System.Text.RegularExpressions;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
+using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
-using static RedisInfra.Model.Backups.Jobs.BackupLayout;
+using static RedisInfra.Contract.Backups.BackupLayout;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -114,14 +114,14 @@ public sealed class FullCacheTests : BackupTest
         Backup = RestoreRequest.Latest,
         MaxMemory = maxMemory,
         Policy = policy,
-        Config = $"repl-backlog-size {MemoryBudget.Backlog(maxMemory)}",
+        Config = $"repl-backlog-size {ServerLimits.DefaultBacklog(maxMemory)}",
     };
 
     /// <summary>Writes until the server is a little above maxmemory, or has evicted keys.</summary>
     /// <returns>The number of its keys.</returns>
     private static async Task<long> FillAsync(BackedUpServers servers, int shard, string policy)
     {
-        await servers.SendAsync(shard, $"CONFIG SET repl-backlog-size {MemoryBudget.Backlog(MaxMemory)}");
+        await servers.SendAsync(shard, $"CONFIG SET repl-backlog-size {ServerLimits.DefaultBacklog(MaxMemory)}");
         await servers.SendAsync(shard, $"CONFIG SET maxmemory {MaxMemory} maxmemory-policy {policy}");
         // In a cluster, the server refuses the keys of other shards.
         for (var batch = 0; true; batch++)

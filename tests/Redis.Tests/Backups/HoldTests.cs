@@ -1,12 +1,11 @@
 using System.Diagnostics;
 using System.Text;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Agent.Backups.Planning;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
-using static RedisInfra.Model.Backups.Jobs.BackupLayout;
+using static RedisInfra.Contract.Backups.BackupLayout;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 

@@ -1,7 +1,7 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
-using static RedisInfra.Model.Backups.Jobs.BackupLayout;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using static RedisInfra.Contract.Backups.BackupLayout;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
-using static RedisInfra.Model.Backups.Jobs.BackupLayout;
+using static RedisInfra.Contract.Backups.BackupLayout;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 

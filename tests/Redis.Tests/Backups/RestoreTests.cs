@@ -1,11 +1,12 @@
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
-using static RedisInfra.Model.Backups.Jobs.BackupLayout;
+using RedisInfra.Redis.Ring;
+using static RedisInfra.Contract.Backups.BackupLayout;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 

@@ -3,6 +3,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Bench.Workload;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 

@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 using Redis.Tests.Ring;
 using Redis.Tests.Servers;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Security;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Clients;
 

@@ -3,9 +3,9 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.ClusterMembers;

@@ -1,7 +1,7 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.ClusterMembers;

@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
+using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace Redis.Tests.ClusterMembers;

@@ -1,7 +1,7 @@
 using Redis.Tests.Agents;
+using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace Redis.Tests.ClusterMembers;

@@ -4,7 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Rebalancing;
 
 namespace Redis.Tests.ClusterMembers;
@@ -145,7 +145,7 @@ public sealed class SwitchoverTests : IAsyncLifetime
     {
         foreach (var pod in new[] { Replica, Master })
         {
-            await _pods.CliAsync(pod, "CONFIG", "SET", "cluster-node-timeout", $"{NodeView.Live.RetiredTimeoutMs}");
+            await _pods.CliAsync(pod, "CONFIG", "SET", "cluster-node-timeout", $"{AgentTimeouts.RetiredTimeoutMs}");
             await LeaveAsync(pod);
             foreach (var container in new[] { pod.Server!, pod.Agent! })
             {

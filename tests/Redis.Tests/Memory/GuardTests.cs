@@ -1,8 +1,9 @@
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
+using RedisInfra.Agent.Memory.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Memory;

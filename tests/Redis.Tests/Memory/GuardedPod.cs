@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
-using RedisInfra.Model.Memory;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

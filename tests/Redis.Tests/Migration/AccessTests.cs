@@ -2,6 +2,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 

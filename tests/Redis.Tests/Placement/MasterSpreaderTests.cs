@@ -6,8 +6,8 @@ using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Placement;
 using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Placement;

@@ -1,5 +1,5 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Provider.Security;
 using StackExchange.Redis;
 

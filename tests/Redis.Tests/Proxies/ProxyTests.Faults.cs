@@ -2,8 +2,8 @@ using Redis.Tests.Agents;
 using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 
 namespace Redis.Tests.Proxies;
 

@@ -3,10 +3,11 @@ using System.Text.RegularExpressions;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Proxies;
 

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

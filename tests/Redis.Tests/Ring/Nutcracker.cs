@@ -4,8 +4,8 @@ using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

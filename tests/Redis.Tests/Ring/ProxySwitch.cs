@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -3,6 +3,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Ring;

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

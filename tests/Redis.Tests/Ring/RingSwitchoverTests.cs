@@ -1,8 +1,10 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Twemproxy;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

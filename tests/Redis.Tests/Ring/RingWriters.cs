@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
 

@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
 using RedisInfra.Components;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Sentinel;
 
 namespace Redis.Tests.SentinelSets;
 

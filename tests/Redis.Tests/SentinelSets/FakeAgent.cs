@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Sentinel;
 
 namespace Redis.Tests.SentinelSets;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Agents;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace Redis.Tests.SentinelSets;
 

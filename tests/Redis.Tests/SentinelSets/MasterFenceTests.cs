@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 
 namespace Redis.Tests.SentinelSets;
 

@@ -1,7 +1,7 @@
 using Redis.Tests.ClusterMembers;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace Redis.Tests.SentinelSets;
 

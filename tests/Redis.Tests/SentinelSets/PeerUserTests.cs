@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Redis.Tests.Agents;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Pods;
 
 namespace Redis.Tests.SentinelSets;
 

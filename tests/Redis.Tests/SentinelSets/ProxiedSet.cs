@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Provider.Security;
 using RedisInfra.Redis.Resp;
 

@@ -3,7 +3,7 @@ using Redis.Tests.Agents;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 

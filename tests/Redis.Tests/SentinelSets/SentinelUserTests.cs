@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Security;
 using RedisInfra.Redis.Info;
 

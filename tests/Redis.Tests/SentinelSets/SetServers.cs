@@ -2,8 +2,8 @@ using System.Text.Json;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.SentinelSets;

@@ -10,7 +10,7 @@ using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

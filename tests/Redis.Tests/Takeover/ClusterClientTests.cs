@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

@@ -1,10 +1,10 @@
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

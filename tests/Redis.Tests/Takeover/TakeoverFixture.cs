@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

@@ -3,7 +3,7 @@ using Redis.Tests.Backups;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Bench.Takeover;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;

@@ -1,9 +1,9 @@
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

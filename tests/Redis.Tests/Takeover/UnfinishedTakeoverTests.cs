@@ -1,10 +1,10 @@
 using Redis.Tests.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

@@ -1,5 +1,5 @@
 using Redis.Tests.Servers;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Files;
 
 namespace Redis.Tests.Versions;
 

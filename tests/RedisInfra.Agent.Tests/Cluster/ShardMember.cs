@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Cluster;

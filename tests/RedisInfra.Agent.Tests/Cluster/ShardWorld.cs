@@ -1,8 +1,8 @@
 using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Agent.Tests.Cluster;

@@ -1,5 +1,11 @@
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Adapters;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Storage;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Events;
+using RedisInfra.Contract.Events;
 
 namespace RedisInfra.Agent.Tests.Events;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Agent.Tests.Cluster;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Sentinel;
-using RedisInfra.Model.Events;
+using RedisInfra.Contract.Events;
 
 namespace RedisInfra.Agent.Tests.Events;
 

@@ -1,8 +1,10 @@
 using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Engine;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Events;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Tests.Harness;

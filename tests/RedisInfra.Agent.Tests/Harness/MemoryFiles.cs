@@ -1,5 +1,6 @@
 using System.Text;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Tests.Simulation.Commands;
-using RedisInfra.Model.Servers;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Harness;

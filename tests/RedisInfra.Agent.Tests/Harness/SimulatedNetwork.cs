@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Harness;

@@ -1,6 +1,7 @@
 using System.Net;
 using RedisInfra.Admin.Tests.Simulation.Engine;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Harness;
 

@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;

@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;
 

@@ -1,7 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Storage;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;

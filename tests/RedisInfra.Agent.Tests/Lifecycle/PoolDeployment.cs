@@ -1,10 +1,12 @@
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;
 

@@ -1,10 +1,13 @@
 using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Commands;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Twemproxy.Proxies;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;
 
@@ -70,5 +73,5 @@ internal sealed class ProxyPod(PoolDeployment pool, int ordinal)
     {
     }
 
-    private sealed record Running(Model.Servers.ServerProcess Script, ProcessEntry Entry, KeyRing Ring);
+    private sealed record Running(ServerProcess Script, ProcessEntry Entry, KeyRing Ring);
 }

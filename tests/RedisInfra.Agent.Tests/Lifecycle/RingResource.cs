@@ -1,12 +1,14 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Agent.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;

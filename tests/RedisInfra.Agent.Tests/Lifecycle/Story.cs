@@ -1,6 +1,6 @@
 using System.Text.Json;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Storage;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Tests.Simulation.Engine;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Info;
 

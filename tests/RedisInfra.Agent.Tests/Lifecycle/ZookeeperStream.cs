@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Zookeeper;
+using RedisInfra.Contract.Zookeeper;
 
 namespace RedisInfra.Agent.Tests.Lifecycle;
 

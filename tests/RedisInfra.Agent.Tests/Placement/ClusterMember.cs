@@ -1,9 +1,9 @@
 using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Tests.Cluster;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -1,10 +1,9 @@
 using System.Text;
 using RedisInfra.Agent.Tests.Cluster;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Slots;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Sentinel;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Placement;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Sentinel;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Placement;
 

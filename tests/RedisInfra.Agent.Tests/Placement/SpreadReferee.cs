@@ -1,4 +1,4 @@
-using RedisInfra.Model.Placement;
+using RedisInfra.Contract.Placement;
 
 namespace RedisInfra.Agent.Tests.Placement;
 

@@ -1,8 +1,7 @@
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Placement;

@@ -1,8 +1,9 @@
 using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -1,6 +1,6 @@
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Placement;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Sentinel;

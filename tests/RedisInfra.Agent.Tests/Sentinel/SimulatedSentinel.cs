@@ -1,8 +1,8 @@
 using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Sentinel.Failover;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using RedisInfra.Model.Storage;
+using RedisInfra.Agent.Adapters;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Tests.Storage;

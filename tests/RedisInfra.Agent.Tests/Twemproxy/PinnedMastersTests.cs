@@ -1,8 +1,10 @@
 using System.Net;
 using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Sentinel;
-using RedisInfra.Model.Pods;
+using RedisInfra.Agent.Twemproxy;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Twemproxy;
 

@@ -1,6 +1,7 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Tests.Zookeeper.Storage;
-using RedisInfra.Model.Zookeeper.Members;
+using RedisInfra.Agent.Tests.Zookeeper.Planning;
+using RedisInfra.Agent.Zookeeper.Planning;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Zookeeper;
 
 namespace RedisInfra.Agent.Tests.Zookeeper;
 

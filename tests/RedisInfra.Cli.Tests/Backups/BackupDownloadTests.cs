@@ -1,7 +1,7 @@
 using System.Text;
 using RedisInfra.Cli.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 

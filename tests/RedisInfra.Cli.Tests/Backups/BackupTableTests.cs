@@ -1,6 +1,6 @@
 using RedisInfra.Cli.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Tests.Backups;

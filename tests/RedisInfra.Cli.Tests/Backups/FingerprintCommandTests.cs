@@ -1,6 +1,6 @@
 using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups.History;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Backups;

@@ -4,6 +4,7 @@ using RedisInfra.Cli.Status;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Cli.Tests.Deployed;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Cli.Events;
-using RedisInfra.Model.Events;
+using RedisInfra.Contract.Events;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 

@@ -19,7 +19,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
             [
                 "README.md", "RedisInfra.Components.nuspec", "content/pulumi-plugin.json", "icon.png",
                 "lib/net10.0/RedisInfra.Components.dll", "lib/net10.0/RedisInfra.Components.xml",
-                "lib/net10.0/RedisInfra.Model.Core.dll", "lib/net10.0/RedisInfra.Model.dll",
+                "lib/net10.0/RedisInfra.Contract.dll", "lib/net10.0/RedisInfra.Model.dll",
                 "lib/net10.0/RedisInfra.Redis.dll",
             ],
             package.Entries.Select(entry => entry.FullName)

@@ -4,8 +4,8 @@ using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Tests.Status;
 

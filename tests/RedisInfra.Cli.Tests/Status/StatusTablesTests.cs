@@ -1,6 +1,8 @@
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Tests.Deployed;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
@@ -8,13 +10,13 @@ using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Cli.Tests.Status;
 

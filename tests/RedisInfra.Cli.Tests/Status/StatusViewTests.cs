@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Tests.Deployed;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -1,11 +1,11 @@
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Tests.Deployed;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Cli.Tests.Status;

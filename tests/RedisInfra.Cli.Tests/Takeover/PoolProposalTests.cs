@@ -5,9 +5,9 @@ using RedisInfra.Cli.Takeover;
 using RedisInfra.Components;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Ring;
 using RedisInfra.Stacks;
 using YamlDotNet.Serialization;
 

@@ -67,7 +67,7 @@ public class FeaturesTests
     }
 
     [Theory]
-    [InlineData("infra/RedisInfra.Model/Cluster/Members/StartPlanner.cs", "cluster")]
+    [InlineData("infra/RedisInfra.Agent/Cluster/Planning/StartPlanner.cs", "cluster")]
     [InlineData("infra/RedisInfra.Model/Cluster/Migration/Plan.cs", "scaling")]
     [InlineData("infra/RedisInfra.Agent/Program.cs", "agents")]
     [InlineData("infra/RedisInfra.Agent/Backups/Store.cs", "backups")]

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Shared;
 

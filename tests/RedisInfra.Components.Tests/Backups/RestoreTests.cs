@@ -5,9 +5,9 @@ using Pulumi;
 using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Twemproxy;
 
 namespace RedisInfra.Components.Tests.Backups;
 

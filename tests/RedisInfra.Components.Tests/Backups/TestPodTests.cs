@@ -1,7 +1,7 @@
 using System.Text.Json;
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components.Tests.Backups;

@@ -1,6 +1,7 @@
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Components.Tests.Twemproxy;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using RedisInfra.Model.Events;
+using RedisInfra.Contract.Events;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 

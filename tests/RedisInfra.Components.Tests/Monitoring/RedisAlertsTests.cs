@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Model.Events;
-using RedisInfra.Model.Memory;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Memory;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 

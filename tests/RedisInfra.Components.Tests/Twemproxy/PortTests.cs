@@ -1,5 +1,5 @@
 using System.Collections;
-using RedisInfra.Model.Twemproxy.Proxies;
+using RedisInfra.Agent.Twemproxy.Planning;
 
 namespace RedisInfra.Components.Tests.Twemproxy;
 

@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
@@ -23,14 +22,14 @@ public sealed class BackupJobTests
         var failure = BackupJob.Failure(job, ["why"], lastLine);
 
         Assert.IsType(expected, failure);
-        Assert.IsType(expected, failure.WithRemedy(BackupErrors.JobFailed, "Try again."));
+        Assert.IsType(expected, failure.WithRemedy(SharedErrors.JobFailed, "Try again."));
     }
 
     [Fact]
     public void Failure_AgentHasExplainedItsRefusal_ReportsOnlyItsFindings()
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
-        var refusal = OccupiedServers.Refusal("prod/cache", "they have 3 keys");
+        var refusal = ShardKeys.Refusal("prod/cache", "they have 3 keys");
         var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
 
         var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged));
@@ -44,7 +43,7 @@ public sealed class BackupJobTests
     public void PodFailure_TunnelHasBroken_OnlySaysWhyIfTheAgentHasNotClosedIt(bool isClosedByAgent, string codes)
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"download","namespace":"prod"}}""")!.AsObject();
-        var lastLine = new LogLine(LogLine.Fail, "why") { Diagnostics = [BackupErrors.FileDamaged.At("one")] };
+        var lastLine = new LogLine(LogLine.Fail, "why") { Diagnostics = [SharedErrors.FileDamaged.At("one")] };
         var tunnelFailure = isClosedByAgent ? new EndOfStreamException() : new IOException("the disk is full");
 
         var failure = BackupJob.PodFailure(job, "its pod has failed", tunnelFailure, lastLine);

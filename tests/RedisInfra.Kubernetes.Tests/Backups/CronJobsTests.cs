@@ -1,8 +1,7 @@
 using k8s.Models;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

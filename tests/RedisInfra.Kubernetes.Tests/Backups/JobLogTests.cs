@@ -1,6 +1,6 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

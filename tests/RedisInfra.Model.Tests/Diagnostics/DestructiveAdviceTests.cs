@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Model.Tests.Diagnostics;
@@ -39,5 +40,5 @@ public class DestructiveAdviceTests
     [Fact]
     public void AllowLoss_Always_SaysWhatIsLost() => Assert.Equal(
         "To accept the loss of the 12 keys of cache-0, add change-3f9a12c0 to allowDataLoss",
-        DestructiveAdvice.AllowLoss("the 12 keys of cache-0", "change-3f9a12c0"));
+        AgentAdvice.AllowLoss("the 12 keys of cache-0", "change-3f9a12c0"));
 }

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Tests.Diagnostics;
 

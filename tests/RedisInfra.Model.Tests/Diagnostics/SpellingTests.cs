@@ -1,4 +1,4 @@
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Tests.Diagnostics;
 

@@ -4,7 +4,6 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Health;
@@ -12,9 +11,7 @@ namespace RedisInfra.Model.Tests.Health;
 /// <summary>Settings that prevent a failover are reported, unless RedisInfra itself has set them.</summary>
 public sealed class FailoverRulesTests
 {
-    private const string NoFailover = "cluster-replica-no-failover";
     private const string MinReplicas = "min-replicas-to-write";
-    private const string Stopping = "{title} redisinfra:stopping";
 
     private readonly TestDeployment _cache = new(replicas: 2);
 
@@ -49,31 +46,6 @@ public sealed class FailoverRulesTests
         var cluster = new ObservedTopology.RedisCluster("cache", new([view])) { NodeTimeoutMs = 15000 };
 
         Assert.Equal(pods, ReportedPods(cluster));
-    }
-
-    [Theory]
-    [InlineData(NoFailover, "no", "yes", "", "", true)]
-    [InlineData(NoFailover, "yes", "yes", "", "", false)]
-    [InlineData(NoFailover, "no", "yes", "", Stopping, false)]
-    [InlineData(NoFailover, "yes", "no", Stopping, "", false)]
-    [InlineData(MinReplicas, "0", "1", "", "", true)]
-    [InlineData(MinReplicas, "0", "99", "", "", false)]
-    [InlineData(MinReplicas, "99", "0", "", "", false)]
-    public void Drift_SettingOfAClusterMember_CountsUnlessItStopsOrIsFenced(
-        string setting, string before, string now, string titleBefore, string titleNow, bool isDrift)
-    {
-        var changed = SetupWith(before, titleBefore).ChangedIn(SetupWith(now, titleNow));
-
-        Assert.Equal(isDrift, changed.ContainsKey(setting));
-
-        ServerSetup SetupWith(string value, string title) => new(
-            new Dictionary<string, string>(),
-            new Dictionary<string, string>
-            {
-                ["cluster-enabled"] = "yes",
-                ["proc-title-template"] = title,
-                [setting] = value,
-            });
     }
 
     private string ReportedPods(ObservedTopology topology) =>

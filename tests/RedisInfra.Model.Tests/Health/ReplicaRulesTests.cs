@@ -1,4 +1,4 @@
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Model.Tests.Health;
 

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;

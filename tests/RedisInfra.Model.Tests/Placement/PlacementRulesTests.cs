@@ -1,9 +1,10 @@
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Tests.Health;
 
 namespace RedisInfra.Model.Tests.Placement;

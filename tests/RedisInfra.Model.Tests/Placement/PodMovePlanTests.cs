@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Tests.Placement;

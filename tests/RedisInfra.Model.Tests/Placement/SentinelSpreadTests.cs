@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Tests.Placement;

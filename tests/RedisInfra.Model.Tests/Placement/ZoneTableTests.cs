@@ -1,5 +1,4 @@
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
+using RedisInfra.Contract.Placement;
 
 namespace RedisInfra.Model.Tests.Placement;
 

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
 

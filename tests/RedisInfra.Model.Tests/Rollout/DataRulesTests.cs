@@ -1,6 +1,8 @@
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Rollout;
@@ -170,7 +172,7 @@ public sealed class DataRulesTests
     [InlineData("105M", "Loss RI4805")]
     [InlineData("'1GB'", "Outage RI4803")]
     public void Of_LargerBacklog_TakesMemoryFromTheData(string backlog, string? risk) => Is(
-        risk, s_same with { HasReplicas = true, Policy = "allkeys-lru", Backlog = DeclaredServers.AmountOf(backlog) },
+        risk, s_same with { HasReplicas = true, Policy = "allkeys-lru", Backlog = ConfigText.AmountOf(backlog) },
         Server());
 
     [Fact]

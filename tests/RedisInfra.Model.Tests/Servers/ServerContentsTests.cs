@@ -1,4 +1,4 @@
-using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Servers;

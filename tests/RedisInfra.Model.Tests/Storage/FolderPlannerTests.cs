@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Info;

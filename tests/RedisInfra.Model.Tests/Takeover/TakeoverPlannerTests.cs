@@ -1,5 +1,5 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;

@@ -2,11 +2,10 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Provider.Tests.Bags;
@@ -70,7 +69,7 @@ public sealed class BackupCheckTests
     {
         AddCronJob();
         _cluster.Add("Pod", "cache-0");
-        _cluster.JobFailure = new DiagnosticException(BackupErrors.NoConsistentSnapshot.At("prod/cache"));
+        _cluster.JobFailure = new DiagnosticException(SharedErrors.NoConsistentSnapshot.At("prod/cache"));
         var inputs = Inputs(s_changes[change]);
 
         var message = (await Record.ExceptionAsync(() => UpdateAsync(Inputs(s_running), inputs)))?.Message ?? "";
@@ -98,8 +97,8 @@ public sealed class BackupCheckTests
     {
         AddCronJob();
         _cluster.JobFailure = isRefused
-            ? new DiagnosticException(BackupErrors.NoConsistentSnapshot.At("prod/cache"))
-            : new UnreachableException(BackupErrors.JobFailed.At("Job"));
+            ? new DiagnosticException(SharedErrors.NoConsistentSnapshot.At("prod/cache"))
+            : new UnreachableException(SharedErrors.JobFailed.At("Job"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));
@@ -114,7 +113,7 @@ public sealed class BackupCheckTests
     public async Task Update_RestoreIsUnfinished_GoesOnWithAWarning(string change)
     {
         AddCronJob();
-        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache", "backup one"));
+        _cluster.JobFailure = new(RestoreSecret.Unfinished("prod/cache", "backup one"));
 
         await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]));
 
@@ -127,7 +126,7 @@ public sealed class BackupCheckTests
     public async Task Update_KeysWouldMoveDuringAnUnfinishedRestore_IsRefusedUntilItIsRolledBack(string change)
     {
         AddCronJob();
-        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache", "backup one"));
+        _cluster.JobFailure = new(RestoreSecret.Unfinished("prod/cache", "backup one"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes[change])));

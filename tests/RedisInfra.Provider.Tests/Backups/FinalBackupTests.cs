@@ -2,13 +2,12 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -53,7 +52,7 @@ public sealed class FinalBackupTests
     [Fact]
     public async Task Delete_TheBackupFindsADrop_WarnsOfIt()
     {
-        var drop = HoldErrors.KeysDropped.At("target:b");
+        var drop = SharedErrors.KeysDropped.At("target:b");
         _cluster.JobWarnings = [drop];
 
         await DeleteAsync(s_alpha);
@@ -62,13 +61,13 @@ public sealed class FinalBackupTests
     }
 
     [Theory]
-    [InlineData("Job", "see RI7002")]
+    [InlineData("Job", "see RI7001")]
     [InlineData("CronJob", "CronJob cache-alpha-backup is missing")]
     [InlineData("servers", "none of the servers is running")]
     public async Task Delete_NoBackupCanBeTaken_IsRefusedWithAWayOn(string broken, string reason)
     {
         if (broken == "Job")
-            _cluster.JobFailure = new UnreachableException(BackupErrors.TargetUnusable.At("s3://b"));
+            _cluster.JobFailure = new UnreachableException(SharedErrors.NoConsistentSnapshot.At("s3://b"));
         else if (broken == "CronJob")
             _cluster.Objects.Clear();
         else
@@ -84,7 +83,7 @@ public sealed class FinalBackupTests
     [InlineData(false, "If an up that adds shards has failed, finish it or roll it back first")]
     public async Task Delete_TheCronJobIsOutdated_NamesTheWayOn(bool hasKeyChanged, string remedy)
     {
-        var cause = hasKeyChanged ? BackupKeyErrors.KeyChanged : BackupErrors.NoConsistentSnapshot;
+        var cause = hasKeyChanged ? SharedErrors.BackupKeyChanged : SharedErrors.NoConsistentSnapshot;
         _cluster.JobFailure = new(cause.At("prod/cache/alpha"));
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
@@ -95,7 +94,7 @@ public sealed class FinalBackupTests
     [Fact]
     public async Task Delete_ARestoreIsUnfinished_OnlyAdvisesWhatFitsADeletion()
     {
-        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache/alpha", "backup one"));
+        _cluster.JobFailure = new(RestoreSecret.Unfinished("prod/cache/alpha", "backup one"));
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
 
@@ -165,7 +164,7 @@ public sealed class FinalBackupTests
         await UpdateAsync([s_beta]);
         Assert.Equal("backup cache-alpha-backup", Jobs);
 
-        _cluster.JobFailure = new(BackupErrors.JobFailed.At("Job"));
+        _cluster.JobFailure = new(SharedErrors.JobFailed.At("Job"));
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync([s_beta]));
     }
 

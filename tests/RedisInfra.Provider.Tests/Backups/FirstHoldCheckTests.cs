@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -60,12 +60,12 @@ public sealed class FirstHoldCheckTests
     [Fact]
     public async Task Update_TheCheckFails_OnlyWarns()
     {
-        var jobFailed = BackupErrors.JobFailed.At("Job");
-        _cluster.JobFailure = new(HoldErrors.KeysDropped.At("folder"));
+        var jobFailed = SharedErrors.JobFailed.At("Job");
+        _cluster.JobFailure = new(SharedErrors.KeysDropped.At("folder"));
         await UpdateAsync();
         Assert.Matches("^RI7040 [^\n]*$", Output);
 
-        _cluster.JobFailure = new(HoldErrors.CheckFailed.At("folder"));
+        _cluster.JobFailure = new(SharedErrors.HoldCheckFailed.At("folder"));
         await UpdateAsync();
         Assert.Contains("couldn't check whether a backup is held (CronJob cache-backup-hold): see RI7041", Output);
 

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -80,7 +79,7 @@ public sealed class LostRestoreRecordTests
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync(inputs, finished: other));
         Assert.StartsWith("RI7033", failure.Message);
-        Assert.StartsWith("latest in", _cluster.Objects[Secret].SecretText(UnfinishedRestore.Entry));
+        Assert.StartsWith("latest in", _cluster.Objects[Secret].SecretText(RestoreSecret.UnfinishedEntry));
         await UpAsync(inputs, finished: other);
 
         Assert.Equal(("plan-restore latest, restore one", true), (Jobs, IsFinished));

@@ -2,13 +2,12 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Provider.Tests.Bags;
@@ -39,7 +38,8 @@ public sealed class RestoreTests
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
 
-    private string? Unfinished => _cluster.Objects["Secret prod/cache-restore"].SecretText(UnfinishedRestore.Entry);
+    private string? Unfinished =>
+        _cluster.Objects["Secret prod/cache-restore"].SecretText(RestoreSecret.UnfinishedEntry);
 
     private IEnumerable<string> Written => _cluster.Objects.Keys.Except(["Pod prod/cache-0"]);
 
@@ -96,8 +96,8 @@ public sealed class RestoreTests
     {
         AddKeys();
         _cluster.JobFailure = canCompare
-            ? new DiagnosticException(BackupErrors.KeysLookLost.At("prod/cache"))
-            : new UnreachableException(BackupErrors.JobFailed.At("Job"));
+            ? new DiagnosticException(SharedErrors.KeysLookLost.At("prod/cache"))
+            : new UnreachableException(SharedErrors.JobFailed.At("Job"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
 
@@ -158,12 +158,12 @@ public sealed class RestoreTests
     public async Task Restore_AnApplicationHasDeletedTheMarker_StaysUnfinished_AndItsRemovalWarns()
     {
         await CheckAsync(s_latest);
-        _cluster.JobFailure = new(BackupErrors.RestoreStopped.At("prod/cache"));
+        _cluster.JobFailure = new(SharedErrors.RestoreStopped.At("prod/cache"));
         await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         AddKeys();
         _cluster.JobFailure = new(
-            BackupErrors.ServersHaveKeys.At("prod/cache"), BackupErrors.KeysLookLost.At("prod/cache"),
-            BackupErrors.NothingRestored.At("prod/cache"));
+            SharedErrors.ServersHaveKeys.At("prod/cache"), SharedErrors.KeysLookLost.At("prod/cache"),
+            SharedErrors.NothingRestored.At("prod/cache"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
 
@@ -253,7 +253,7 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         AddKeys();
-        _cluster.JobFailure = new(OccupiedServers.Refusal("prod/cache", "they have 3 keys"));
+        _cluster.JobFailure = new(ShardKeys.Refusal("prod/cache", "they have 3 keys"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
@@ -328,14 +328,14 @@ public sealed class RestoreTests
 
     private async Task RefuseBeforeWritingAsync(BackupSettings settings)
     {
-        _cluster.JobFailure = new(BackupErrors.KeysDoNotFit.At("a"), BackupErrors.NothingRestored.At("a"));
+        _cluster.JobFailure = new(SharedErrors.KeysDoNotFit.At("a"), SharedErrors.NothingRestored.At("a"));
         await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(settings));
         _cluster.JobFailure = null;
     }
 
     private void Fail(string why, bool isRefused = true)
     {
-        var failure = BackupErrors.JobFailed.At("Job", $"The Job has failed: {why}.");
+        var failure = SharedErrors.JobFailed.At("Job", $"The Job has failed: {why}.");
         _cluster.JobFailure = isRefused ? new DiagnosticException(failure) : new UnreachableException(failure);
     }
 

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
@@ -45,9 +46,9 @@ public sealed class OutsideChangesTests
     [Fact]
     public void Describe_FindingThatARestoreOrRetentionRepairs_IsNoDrift()
     {
-        Assert.False(HasEffect(HoldErrors.KeysDropped));
-        Assert.False(HasEffect(BackupErrors.RestoreUnfinished));
-        Assert.False(HasEffect(BackupStorageErrors.RetentionFailing));
+        Assert.False(HasEffect(SharedErrors.KeysDropped));
+        Assert.False(HasEffect(SharedErrors.RestoreUnfinished));
+        Assert.False(HasEffect(SharedErrors.RetentionFailing));
         Assert.True(HasEffect(BackupErrors.ScheduleFailing));
 
         static bool HasEffect(DiagnosticDescriptor descriptor)

@@ -3,8 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Declared;
@@ -17,7 +18,7 @@ using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
-
+using RedisInfra.Redis.Ring;
 using static RedisInfra.Provider.Tests.TopologyBags;
 
 namespace RedisInfra.Provider.Tests.Placement;

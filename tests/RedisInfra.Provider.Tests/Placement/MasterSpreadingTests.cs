@@ -3,11 +3,12 @@ using System.Text.Json.Nodes;
 using Moq;
 using Pulumi;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 

@@ -1,7 +1,6 @@
 using k8s.Models;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Kubernetes.Placement;
-using RedisInfra.Model.Placement;
-using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Provider.Placement;
 
 namespace RedisInfra.Provider.Tests.Placement;

@@ -1,6 +1,6 @@
 using Moq;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Placement;
 
 namespace RedisInfra.Provider.Tests.Placement;

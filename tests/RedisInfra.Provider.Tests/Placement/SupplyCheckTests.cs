@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;

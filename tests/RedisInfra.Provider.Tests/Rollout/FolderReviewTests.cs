@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Rollout;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;

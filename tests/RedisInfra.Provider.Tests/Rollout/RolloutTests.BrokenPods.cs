@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 

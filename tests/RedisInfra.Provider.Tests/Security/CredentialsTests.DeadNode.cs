@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Provider.Security;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Security;
 

@@ -5,6 +5,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Provider.Tests.Twemproxy;
 

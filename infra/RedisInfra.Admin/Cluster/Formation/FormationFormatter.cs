@@ -1,7 +1,6 @@
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Formation;
 

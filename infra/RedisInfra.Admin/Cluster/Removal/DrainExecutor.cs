@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
@@ -48,7 +49,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     private async Task RetireAsync(Member member, CancellationToken cancellationToken)
     {
         var setTimeout = RespCommand.Create(
-            "CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
+            "CONFIG", "SET", FormationDefaults.NodeTimeout, $"{AgentTimeouts.RetiredTimeoutMs}");
         await nodes.ExecuteAsync(member, [setTimeout], cancellationToken);
         await WaitForClientsToLeaveAsync(member, cancellationToken);
     }

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Files;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Files;
 

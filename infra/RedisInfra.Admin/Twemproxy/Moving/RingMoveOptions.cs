@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Rollout;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 

@@ -1,8 +1,10 @@
+using RedisInfra.Contract.Twemproxy;
+
 namespace RedisInfra.Admin.Twemproxy.Serving;
 
 /// <summary>
 /// The proxies of a pool, which read from its servers which ring they may use
-/// (<see cref="Model.Twemproxy.Ring.RingFence"/>).
+/// (<see cref="RingFence"/>).
 /// </summary>
 public interface IRingProxies
 {

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 

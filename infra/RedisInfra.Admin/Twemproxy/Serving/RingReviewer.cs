@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 

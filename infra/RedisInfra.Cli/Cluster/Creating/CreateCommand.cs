@@ -9,7 +9,6 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Slots;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Creating;

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -73,5 +75,34 @@ public sealed record JobHistory(
         var failure = BackupErrors.ScheduleFailing.At(
             Name, $"The last Job failed {Amounts.About(now - failedAt)} ago.", cause, remedy);
         return failure with { Severity = isTest ? Severity.Error : Severity.Warning };
+    }
+
+    /// <summary>The newest report that is still true, as far as Kubernetes knows; null if there is none.</summary>
+    /// <param name="backups">The CronJob that takes the backups.</param>
+    /// <param name="check">The CronJob that fails while a backup is held.</param>
+    public static HoldReport? FindHolds(JobHistory? backups, JobHistory? check)
+    {
+        var newest = new[] { backups?.Holds, check?.Holds }.MaxBy(report => report?.Time);
+        // The pod of a check may be gone, but its CronJob still knows that the check has succeeded.
+        var isRefuted = check is { Holds: null } && check.LastSuccess > newest?.Time;
+        return isRefuted ? null : newest;
+    }
+
+    /// <summary>The finding of <c>status</c> about drops; null if no backup is known or suspected to be held.</summary>
+    /// <param name="where">The name of the CronJob that takes the backups.</param>
+    /// <param name="backups">That CronJob.</param>
+    /// <param name="check">The CronJob that fails while a backup is held.</param>
+    public static Diagnostic? JudgeHolds(string where, JobHistory? backups, JobHistory? check)
+    {
+        var report = FindHolds(backups, check);
+        if (report?.ToDiagnostic(where) is { } drop)
+            return drop;
+
+        var failedAt = new[] { check?.LastFailure, check?.LastFinishedSchedule }.Max();
+        var hasNewerAnswer = check?.LastSuccess >= failedAt || report?.Time >= failedAt;
+        if (failedAt is null || hasNewerAnswer)
+            return null;
+        var cause = $"{SharedErrors.HoldCheckFailed.Cause} {check!.FailureReason}".TrimEnd();
+        return SharedErrors.HoldCheckFailed.At(where, cause: cause);
     }
 }

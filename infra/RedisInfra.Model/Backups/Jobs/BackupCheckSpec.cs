@@ -1,6 +1,7 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Errors;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 
@@ -50,7 +51,7 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
         if ((running.Image == Settings.Image || isReadable) && !mayLoseKeys)
             return null;
 
-        var finding = BackupErrors.NoConsistentSnapshot.At(
+        var finding = SharedErrors.NoConsistentSnapshot.At(
             Settings.Deployment, "Servers are broken, so the backup before this change may not be possible.",
             cause: "The change may lose keys, or write files that the old version can't read.",
             remedy: "Repair the servers with their old version and without consent codes first.");

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Model.Backups.Restores;

@@ -1,4 +1,5 @@
-using RedisInfra.Model.Errors;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups.Restores;
@@ -9,24 +10,12 @@ namespace RedisInfra.Model.Backups.Restores;
 /// </summary>
 public static class UnfinishedRestore
 {
-    /// <summary>The entry of that Secret with the summary of the restore. It is empty if none is unfinished.</summary>
-    public const string Entry = "unfinished";
-
-    /// <summary>The folder in which the Job of a backup mounts that Secret, if the Secret exists.</summary>
-    public const string Folder = "/etc/redisinfra-restore";
-
     /// <summary>The last part of the names of a restore's Secret, Job and ServiceAccount.</summary>
     public const string Role = "restore";
 
-    /// <summary>The finding of <c>status</c>, and the refusal of a backup.</summary>
-    /// <param name="where">The restore or its deployment.</param>
-    /// <param name="summary">The text of <see cref="Entry"/>.</param>
-    public static Diagnostic Finding(string where, string summary) => BackupErrors.RestoreUnfinished.At(
-        where, $"The restore of {summary} hasn't finished, so keys may be missing, and no backup is taken.");
-
     /// <summary>The finding of <c>status</c> for a declared restore of which no write is recorded.</summary>
     /// <param name="where">The restore.</param>
-    public static Diagnostic Unconfirmed(string where) => BackupErrors.RestoreUnfinished.At(
+    public static Diagnostic Unconfirmed(string where) => SharedErrors.RestoreUnfinished.At(
         where, "There is no record that the declared restore has finished, so keys may be missing.",
         cause: "It was refused or has failed, the update hasn't reached it, or the Secret with its record was deleted.",
         remedy: "Run redisinfra preview, which says whether up would run the restore, and then run up. If the restore "
@@ -44,13 +33,13 @@ public static class UnfinishedRestore
         var text = $"A backup is needed because {why}, but none can be taken while a restore is unfinished.";
         if (movesKeys)
         {
-            return BackupErrors.RestoreUnfinished.At(
+            return SharedErrors.RestoreUnfinished.At(
                 where, $"{text} No pod was restarted, and no key was moved.",
                 remedy: "Roll back the change of the shards or the ring, and run up: that finishes the restore, or "
                     + "gives it up if you remove restore. Then make the change again.");
         }
 
-        var finding = BackupErrors.RestoreUnfinished.At(
+        var finding = SharedErrors.RestoreUnfinished.At(
             where, $"{text} The update goes on without a backup.",
             remedy: "Run redisinfra backup run when this update has succeeded.");
         return finding with { Severity = Severity.Warning };
@@ -73,7 +62,7 @@ public static class UnfinishedRestore
         var state = partlyRestored.Count > 0
             ? $"{Amounts.List(partlyRestored)} may have only some of its keys"
             : "it isn't known whether it wrote any keys, because not all servers answer";
-        var finding = BackupErrors.RestoreUnfinished.At(
+        var finding = SharedErrors.RestoreUnfinished.At(
             where, $"The restore of {summary} is removed, and {state}.",
             remedy: $"New backups will have the keys that are there. {HowToAddKeys(scope)}");
         return finding with { Severity = Severity.Warning };
@@ -85,12 +74,29 @@ public static class UnfinishedRestore
     /// <param name="scope">The shards and databases that it should fill.</param>
     public static Diagnostic RemovedWithoutServers(string where, string summary, RestoreScope scope)
     {
-        var finding = BackupErrors.RestoreUnfinished.At(
+        var finding = SharedErrors.RestoreUnfinished.At(
             where, $"The restore of {summary} is removed before it has finished, and no server is left.",
             remedy: "This only matters if servers start on the same volumes again, which may have only some of its "
                 + $"keys. {HowToAddKeys(scope)}");
         return finding with { Severity = Severity.Warning };
     }
+
+    /// <summary>
+    /// Corrects a refusal that follows an unfinished restore. A shard may then lack keys although it doesn't look
+    /// emptied, so the comparison would name too few shards.
+    /// </summary>
+    /// <param name="findings">The findings of the refusal.</param>
+    /// <param name="where">The restore.</param>
+    /// <param name="unfinished">The summary of the restore that has begun.</param>
+    public static IReadOnlyList<Diagnostic> CorrectRefusal(
+        IEnumerable<Diagnostic> findings, string where, string unfinished) =>
+    [
+        .. findings.Where(finding => !finding.Is(SharedErrors.KeysLookLost)),
+        SharedErrors.RestoreUnfinished.At(
+            where, $"The keys may be from the restore of {unfinished}, which hasn't finished.",
+            remedy: "To add the missing keys, list all shards that it should have filled in restore.shards. If that "
+                + "restore had restore.databases, declare the same databases, too."),
+    ];
 
     /// <summary>Only a partial restore adds keys to servers that have some.</summary>
     private static string HowToAddKeys(RestoreScope scope)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
@@ -23,23 +24,13 @@ public abstract record NodeView(Member Member)
         Member Member, ImmutableArray<NodeRecord> Records, bool IsStateOk, long KeyCount, bool IsMasterLinkUp,
         string Version, int NodeTimeoutMs, int SyncDelaySec, string FunctionsDigest = "") : NodeView(Member)
     {
-        /// <summary>
-        /// The cluster-node-timeout that marks a member that has left, about 11 days. With this timeout, the member
-        /// neither marks the others as failed nor meets them again, which Valkey would otherwise do.
-        /// </summary>
-        /// <remarks>
-        /// This value is a signal, and it deletes data: an agent whose server has it erases the data files when its pod
-        /// stops (ADR 0019). Only the drain may set it, after all other members have forgotten this one.
-        /// </remarks>
-        public const int RetiredTimeoutMs = 1_000_000_000;
-
         /// <summary>What the member holds. A member that is loading is <see cref="Unreachable"/>.</summary>
         public ServerContents Contents => new(KeyCount, HasFunctions: FunctionsDigest.Length > 0);
 
         /// <summary>
         /// Whether the member has left its cluster, and only redirects clients until its pod is deleted.
         /// </summary>
-        public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;
+        public bool IsRetired => NodeTimeoutMs == AgentTimeouts.RetiredTimeoutMs;
 
         /// <summary>
         /// The value of cluster-allow-replica-migration. With yes, a master that loses its last slot becomes a replica.

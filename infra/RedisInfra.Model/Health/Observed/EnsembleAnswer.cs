@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Model.Health.Observed;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 

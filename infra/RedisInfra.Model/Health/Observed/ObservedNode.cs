@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Placement;
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Model.Health.Observed;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Placement;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;

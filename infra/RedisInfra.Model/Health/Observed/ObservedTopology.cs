@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Health.Observed;

@@ -1,6 +1,6 @@
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Health.Rules;
 

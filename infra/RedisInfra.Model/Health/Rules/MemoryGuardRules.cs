@@ -1,5 +1,5 @@
+using RedisInfra.Contract.Memory;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Memory;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;

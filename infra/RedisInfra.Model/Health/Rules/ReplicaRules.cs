@@ -1,6 +1,6 @@
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;

@@ -1,6 +1,7 @@
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.History;
-using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
@@ -107,7 +108,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         var where = $"Secret {key.Secret}";
         var refusal = key.Found is { } found
             ? BackupKey.Check(where, found, key.Required)
-            : BackupKeyErrors.KeyChanged.At(
+            : SharedErrors.BackupKeyChanged.At(
                 where, $"The entry \"{BackupKey.Entry}\" is missing or empty.", cause: "No backup is taken without it.",
                 remedy: $"Put {BackupKey.Describe(key.Required)} back.");
         return refusal is null ? null : new Finding(HealthLevel.AtRisk, refusal) { Action = UpAction.Fail };
@@ -135,7 +136,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         var checkName = BackupLayout.HoldCheckOf(cronJob.Name);
         if (declaration.OfKind(Kinds.CronJob).All(other => other.Name != checkName))
             return null;
-        var drop = HoldReport.Judge(
+        var drop = JobHistory.JudgeHolds(
             cronJob.Name, observation.FindHistory(cronJob.Name), observation.FindHistory(checkName));
         return drop is null ? null : new Finding(HealthLevel.AtRisk, drop);
     }

@@ -1,4 +1,6 @@
 using System.Globalization;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
@@ -67,8 +69,9 @@ internal static class ServerRules
 
         foreach (var change in pod.ManualChanges)
         {
-            var level = pod.IsDataServer && change.IsHarmless() ? HealthLevel.Ok : HealthLevel.AtRisk;
-            yield return new(level, change.Warning(pods: "")) { Subjects = [pod.Name] };
+            var isHarmless = pod.IsDataServer && ManualChangeRules.IsHarmless(change);
+            var level = isHarmless ? HealthLevel.Ok : HealthLevel.AtRisk;
+            yield return new(level, ManualChangeRules.Warning(change, pods: "")) { Subjects = [pod.Name] };
         }
 
         var info = pod.ReadInfo();

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Redis.Diagnostics;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;
 
@@ -22,9 +24,9 @@ public static class ManualRestart
         HealthErrors.SinglePointOfFailure, HealthErrors.NoSafePlacement, HealthErrors.CertificateExpires,
         HealthErrors.TooManyClients, HealthErrors.RepeatedFullSyncs, HealthErrors.MemoryGuardActed,
         HealthErrors.ProxyKilled, HealthErrors.ProxyDisconnected, HealthErrors.StaleReplicaPromoted,
-        HealthErrors.Suspended, ServerErrors.MemoryFull, BackupErrors.ScheduleFailing, BackupErrors.NoUsableBackup,
-        BackupStorageErrors.RetentionFailing, HoldErrors.KeysDropped, HoldErrors.CheckFailed,
-        ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded, BackupKeyErrors.KeyChanged,
+        HealthErrors.Suspended, ServerErrors.MemoryFull, BackupErrors.ScheduleFailing, SharedErrors.NoUsableBackup,
+        SharedErrors.RetentionFailing, SharedErrors.KeysDropped, SharedErrors.HoldCheckFailed,
+        ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded, SharedErrors.BackupKeyChanged,
     ];
 
     /// <summary>The findings that a broken pod causes. Such a pod serves nobody, and a restart may repair it.</summary>

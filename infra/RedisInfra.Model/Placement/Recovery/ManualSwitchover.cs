@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;

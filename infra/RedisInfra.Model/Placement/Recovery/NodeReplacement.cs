@@ -1,9 +1,9 @@
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;

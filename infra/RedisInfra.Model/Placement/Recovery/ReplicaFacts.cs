@@ -1,5 +1,5 @@
-using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Redis.Addresses;
 using RedisInfra.Redis.Diagnostics;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Sentinel.Declared;

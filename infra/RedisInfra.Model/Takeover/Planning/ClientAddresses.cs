@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 

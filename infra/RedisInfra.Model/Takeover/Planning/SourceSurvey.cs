@@ -1,4 +1,4 @@
-using RedisInfra.Model.Servers;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Model.Takeover.Planning;
 

@@ -1,6 +1,7 @@
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
@@ -196,7 +197,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     {
         if (Target.Memory > 0 && source.Bytes > Target.Memory * MaxFullness)
         {
-            yield return BackupErrors.KeysDoNotFit.At(
+            yield return SharedErrors.KeysDoNotFit.At(
                 Target.Name,
                 $"The keys take {Amounts.Bytes(source.Bytes)}, and may only fill {MaxFullness * 100:0} % of the "
                 + $"deployment's {Amounts.Bytes(Target.Memory)} of maxmemory.",
@@ -205,7 +206,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 
         if (source.Databases.Where(number => number >= Target.Databases).ToList() is [_, ..] databases)
         {
-            yield return BackupErrors.KeysDoNotFit.At(
+            yield return SharedErrors.KeysDoNotFit.At(
                 Target.Name,
                 $"The source has keys in database {string.Join(", ", databases)}, and this deployment has "
                 + $"{Amounts.Count(Target.Databases, "database")}.",
@@ -214,14 +215,14 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 
         if (!Target.ExpiresFields && source.Masters.Any(master => master.Info.ExpiringHashCount > 0))
         {
-            yield return BackupErrors.KeysDoNotFit.At(
+            yield return SharedErrors.KeysDoNotFit.At(
                 Target.Name, "The source has hash fields that expire, which the declared version doesn't support.",
                 remedy: "Use Redis 7.4, Valkey 9, or a newer version.");
         }
 
         if (!Target.HasModules && survey.ModuleTypes is [_, ..] types)
         {
-            yield return BackupErrors.KeysDoNotFit.At(
+            yield return SharedErrors.KeysDoNotFit.At(
                 Target.Name,
                 $"The source has keys of the type {string.Join(", ", types)}, and this deployment loads no module.",
                 remedy: "Declare the modules of the source.");

@@ -1,7 +1,6 @@
-using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Takeover.Sources;
@@ -82,9 +81,9 @@ public sealed record Installation(
     public KeyRouter Router()
     {
         if (Ring is not null)
-            return KeyRouters.OfRing(Ring, [.. Masters.Select(master => master.Shard)]);
+            return KeyRing.CreateRouter(Ring, [.. Masters.Select(master => master.Shard)]);
         if (Topology == BackupTopology.Cluster)
-            return KeyRouters.OfSlots([.. Masters.Select(master => $"{master.Node!.Slots}")]);
+            return KeySlot.CreateRouter([.. Masters.Select(master => $"{master.Node!.Slots}")]);
 
         return _ => 0;
     }

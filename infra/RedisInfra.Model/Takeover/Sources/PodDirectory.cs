@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Model.Pods;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Model.Takeover.Sources;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

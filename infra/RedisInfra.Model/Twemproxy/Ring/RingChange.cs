@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

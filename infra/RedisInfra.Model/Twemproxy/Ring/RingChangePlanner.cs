@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Ring;
+
 namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>A step from the ring in use to the declared one.</summary>

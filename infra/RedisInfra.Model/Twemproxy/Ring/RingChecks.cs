@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

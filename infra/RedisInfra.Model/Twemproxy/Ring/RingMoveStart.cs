@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

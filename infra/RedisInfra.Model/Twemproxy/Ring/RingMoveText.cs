@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Twemproxy.Ring;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Numerics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Twemproxy;
+
 namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>What one shard of a pool has stored.</summary>

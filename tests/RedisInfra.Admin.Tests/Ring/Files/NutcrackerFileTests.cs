@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Admin.Tests.Ring.Files;
 

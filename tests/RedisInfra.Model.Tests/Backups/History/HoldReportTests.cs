@@ -43,5 +43,6 @@ public sealed class HoldReportTests
     private static JobHistory Reporting(int minute, int held) =>
         s_none with { Holds = new(At(minute), held, "") { Newest = held > 0 ? "id" : null } };
 
-    private static string? Judge(JobHistory backups, JobHistory? check) => HoldReport.Judge("a", backups, check)?.Code;
+    private static string? Judge(JobHistory backups, JobHistory? check) =>
+        JobHistory.JudgeHolds("a", backups, check)?.Code;
 }

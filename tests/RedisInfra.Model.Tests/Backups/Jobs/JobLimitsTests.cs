@@ -1,7 +1,6 @@
-using RedisInfra.Model.Backups;
-using RedisInfra.Model.Backups.Format;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Backups.Jobs;
@@ -13,32 +12,6 @@ public sealed class JobLimitsTests
 
     private static readonly RestorePlan s_plan =
         new("backup one", TimeSpan.FromHours(3), ServerMemory: 26 * Gibibyte) { FileBytes = 60 * Gibibyte };
-
-    [Theory]
-    [InlineData(1, 1_000, 1 << 20)]
-    [InlineData(1, 200_000_000, 10 * Gibibyte)]
-    [InlineData(3, 100_000_000, 20 * Gibibyte)]
-    [InlineData(108, 2_000_000, Gibibyte / 4)]
-    [InlineData(108, 100_000_000, 20 * Gibibyte)]
-    public void ForRestore_AnySize_HasTimeAndRoomForThePlan(int shards, long keys, long bytes)
-    {
-        var file = new BackupFile("shard.rdb", bytes, "", keys) { UsedMemory = bytes, DataMemory = bytes };
-        var manifest = new BackupManifest(
-            BackupManifest.CurrentFormat, DateTimeOffset.UnixEpoch, "prod/cache", BackupTopology.Cluster, "redis:8",
-            IsEncrypted: false, [.. Enumerable.Repeat(file, shards)]);
-        var settings = new BackupSettings("prod/cache", BackupTopology.Cluster, [], "redis:8", "", new(Last: 1))
-        {
-            Restore = new() { Backup = "one" },
-        };
-        var plan = new RestorePlanner(settings).Plan(new("one", manifest), [], []);
-
-        var size = new JobLimits().ForRestore(plan);
-
-        Assert.True(size.Deadline >= TimeSpan.FromHours(2) && size.Deadline > plan.Time * 4, $"{size.Deadline}");
-        Assert.Equal(shards * bytes, size.ScratchBytes());
-        Assert.Equal(size.DiskLimit, size.DiskRequest);
-        Assert.Empty(new JobLimits().CheckRestore("restore", plan, serverMemory: null));
-    }
 
     [Theory]
     [InlineData(1, 2)]

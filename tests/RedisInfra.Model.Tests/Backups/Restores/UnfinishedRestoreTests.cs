@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Model.Backups.Restores;
 
 namespace RedisInfra.Model.Tests.Backups.Restores;

@@ -1,6 +1,7 @@
 using System.Text;
 using FsCheck;
 using FsCheck.Fluent;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Slots;

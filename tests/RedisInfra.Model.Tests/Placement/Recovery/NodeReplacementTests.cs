@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Model.Tests.Placement.Recovery;

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Observed;

@@ -1,6 +1,6 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 

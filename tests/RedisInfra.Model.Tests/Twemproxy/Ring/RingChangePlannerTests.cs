@@ -1,5 +1,7 @@
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

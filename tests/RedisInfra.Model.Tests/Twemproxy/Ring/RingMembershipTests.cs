@@ -1,4 +1,6 @@
+using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

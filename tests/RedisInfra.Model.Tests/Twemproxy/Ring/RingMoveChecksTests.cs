@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

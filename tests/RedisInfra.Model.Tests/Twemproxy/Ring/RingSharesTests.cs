@@ -1,4 +1,5 @@
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Model.Tests.Twemproxy.Ring;
 

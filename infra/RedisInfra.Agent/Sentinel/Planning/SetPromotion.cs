@@ -1,0 +1,67 @@
+using RedisInfra.Agent.Events.Planning;
+using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Sentinel;
+
+namespace RedisInfra.Agent.Sentinel.Planning;
+
+/// <summary>Tells a failover of a Sentinel set from a switchover, and from the election after a start.</summary>
+public static class SetPromotion
+{
+    /// <summary>The role of a running member, and how the member got it; null while that isn't decided.</summary>
+    /// <param name="last">The role in which the member was last seen.</param>
+    /// <param name="self">The member.</param>
+    /// <param name="set">What its peers have answered.</param>
+    /// <param name="isFirstLook">Whether the agent has just started, so that a promotion may be long past.</param>
+    public static RoleChange? Explain(RoleState last, MemberReport self, SentinelObservation set, bool isFirstLook)
+    {
+        if (self.IsSwitchingOver)
+            return null;
+        if (!self.IsMaster)
+            return ExplainReplica(last, self, set);
+
+        if (last.Master is not { Length: > 0 } host || host == self.Host)
+            return RoleChange.ToMaster;
+
+        var former = set.Members.FirstOrDefault(member => member.Host == host);
+        var isStartOfSet = last.Role == ServingRole.None && set.IsComplete;
+        if (isStartOfSet && former?.Contents < self.Contents)
+            return RoleChange.Failover(self.Host, host, PromotionCauses.DataLost);
+        if (isStartOfSet)
+            return RoleChange.ToMaster;
+        if (former is not { Phase: MemberPhase.Running })
+            return RoleChange.Failover(self.Host, host, CauseOfFailover(former));
+        if (former.IsMaster || former.IsSwitchingOver)
+            return null;
+
+        // Only in a switchover does the old master follow the new master without having to join the set again.
+        var mayHaveRejoined = isFirstLook && former.Term.Master != host;
+        return former.HasJoined && former.Upstream == self.Host && !mayHaveRejoined
+            ? RoleChange.Switchover(self.Host, host, CauseOfSwitchover(former))
+            : RoleChange.Failover(self.Host, host, CauseOfFailover(former));
+    }
+
+    private static RoleChange ExplainReplica(RoleState last, MemberReport self, SentinelObservation set)
+    {
+        // While the agent reconnects a replica, the replica briefly follows an address that is no member.
+        var followsMember = self.IsLinkUp || set.DeclaredMembers.Contains(self.Upstream);
+        if (self.HasJoined && (followsMember ? self.Upstream : last.Master) is { } master)
+            return RoleChange.ToReplica(last, master);
+        return new(
+            new(ServingRole.None, set.LatestTerm.Master), EventNames.Role,
+            "the server has given up its role, and has to join the set again");
+    }
+
+    private static string CauseOfFailover(MemberReport? former) => former?.Phase switch
+    {
+        null => PromotionCauses.Unreachable,
+        MemberPhase.Stopped or MemberPhase.Loading => PromotionCauses.ServerEnded,
+        _ => PromotionCauses.Unresponsive,
+    };
+
+    private static string CauseOfSwitchover(MemberReport former) => former switch
+    {
+        { IsLeaving: true } => PromotionCauses.PodStops,
+        { HasDiskError: true } => PromotionCauses.DiskError,
+        _ => PromotionCauses.Requested,
+    };
+}

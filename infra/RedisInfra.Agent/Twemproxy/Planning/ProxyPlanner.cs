@@ -1,0 +1,102 @@
+namespace RedisInfra.Agent.Twemproxy.Planning;
+
+/// <summary>Decides which processes run in the pod of a proxy. nutcracker only reads its file when it starts.</summary>
+public static class ProxyPlanner
+{
+    /// <summary>
+    /// The time after which a nutcracker with a former password is stopped, because it couldn't log in to a shard that
+    /// restarts.
+    /// </summary>
+    public static readonly TimeSpan RetiresAfter = TimeSpan.FromMinutes(1);
+
+    /// <summary>The next step.</summary>
+    /// <param name="wanted">What was started, and what the pod mounts.</param>
+    /// <param name="observed">What runs.</param>
+    public static ProxyDecision Next(ProxyConfiguration wanted, ProxyObservation observed, DateTimeOffset now)
+    {
+        var state = wanted.State;
+        var access = wanted.Access;
+        if (state.Pools is null)
+        {
+            if (observed.All.Any())
+                return new(ProxyStep.Stop, "processes with an unknown ring are left");
+
+            return observed.IsUp
+                ? new(ProxyStep.Ask, "the shards say which rings may be used")
+                : new(ProxyStep.Wait, "the proxy's container doesn't run");
+        }
+
+        // An update only notifies proxies that are running. So the stored answers of the shards may be outdated after a
+        // time in which no nutcracker ran.
+        var haveAllEnded = state.Nutcrackers.Count > 0 && observed.Nutcrackers.Count == 0;
+        if (!observed.IsUp || haveAllEnded)
+            return new(ProxyStep.Stop, "nutcracker has ended");
+        if (state.Served() is [])
+        {
+            var reasons = state.Pools.Select(pool => $"{pool.Name}: {pool.Closed}");
+            return new(ProxyStep.Wait, $"no pool may be served: {string.Join("; ", reasons)}");
+        }
+
+        if (observed.Hangs)
+            return new(ProxyStep.Stop, "the proxy doesn't answer");
+        if (access.HasFront && !observed.HasHaproxy)
+            return new(ProxyStep.Refuse, "the image has no haproxy, which TLS and a previous password need");
+        if (state.HasFront != access.HasFront)
+            return new(ProxyStep.Stop, access.HasFront ? "HAProxy is needed now" : "HAProxy isn't needed any more");
+        if (!state.HasFront && state.Nutcrackers is [var only] && only.Password != access.Passwords[0])
+            return new(ProxyStep.Stop, "the password has changed");
+        return Start(wanted, observed) ?? Retire(wanted, now) ?? new(ProxyStep.Serve, "the proxy is up to date");
+    }
+
+    /// <summary>
+    /// The master of a shard, if more than half of its Sentinels name it; otherwise null. So a single Sentinel that is
+    /// cut off changes nothing.
+    /// </summary>
+    /// <param name="answers">The master that each Sentinel names; null for a Sentinel that names none.</param>
+    public static string? MasterBy(IReadOnlyList<string?> answers) =>
+        answers.OfType<string>().CountBy(host => host).FirstOrDefault(votes => votes.Value * 2 > answers.Count).Key;
+
+    private static ProxyDecision? Start(ProxyConfiguration wanted, ProxyObservation observed)
+    {
+        var state = wanted.State;
+        var known = state.Nutcrackers;
+        foreach (var password in wanted.Passwords)
+        {
+            var process = known.FirstOrDefault(candidate => candidate.Password == password)
+                ?? new(FreeNumber(known), password);
+            if (!known.Contains(process) || !observed.Nutcrackers.Contains(process.Number))
+                return new(ProxyStep.Start, $"{process} serves an accepted password", process);
+        }
+
+        if (!state.HasFront)
+            return null;
+        if (state.Haproxy is not { } id || !observed.Haproxies.Contains(id))
+            return new(ProxyStep.StartFront, "HAProxy doesn't run");
+        var front = wanted.Front;
+        if (front == state.Front)
+            return null;
+
+        return front == observed.RefusedFront
+            ? new(ProxyStep.Refuse, "HAProxy doesn't start with the new certificate: see the log of its container")
+            : new(ProxyStep.StartFront, "passwords, ports or certificates have changed");
+    }
+
+    private static int FreeNumber(IReadOnlyList<Nutcracker> known) =>
+        Enumerable.Range(1, known.Count + 1).Except(known.Select(process => process.Number)).First();
+
+    private static ProxyDecision? Retire(ProxyConfiguration wanted, DateTimeOffset now)
+    {
+        foreach (var process in wanted.State.Nutcrackers)
+        {
+            var isAccepted = wanted.Passwords.Contains(process.Password);
+            if (isAccepted && process.RetiredAt is not null)
+                return new(ProxyStep.Note, $"{process} has an accepted password", process with { RetiredAt = null });
+            if (!isAccepted && process.RetiredAt is null)
+                return new(ProxyStep.Note, $"{process} has a former password", process with { RetiredAt = now });
+            if (!isAccepted && now - process.RetiredAt >= RetiresAfter)
+                return new(ProxyStep.Retire, $"the clients of {process} must use the new password", process);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,10 @@
+namespace RedisInfra.Contract.Cluster;
+
+/// <summary>Tells the agent of a replica to run CLUSTER FAILOVER.</summary>
+/// <param name="Step">The kind of failover.</param>
+/// <param name="Ticket">
+/// The ticket from the replica's last answer. It is valid once, so an old order can't be replayed.
+/// </param>
+/// <param name="Migrating">The slots that the master is migrating, by the id of their destination.</param>
+/// <param name="Cause">The reason for the order, for the replica's history, as a clause that follows "because".</param>
+internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<string, string> Migrating, string Cause);

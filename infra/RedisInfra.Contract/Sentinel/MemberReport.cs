@@ -1,0 +1,118 @@
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Contract.Sentinel;
+
+/// <summary>What agents tell each other about a member. Names in JSON never change.</summary>
+/// <param name="Host">The member's host name.</param>
+/// <param name="Phase">
+/// The state of the member's server. Unless the server is running, the other properties describe the last time that it
+/// ran.
+/// </param>
+/// <param name="Term">The term of the member's data.</param>
+public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
+{
+    /// <summary>
+    /// The numbers of the last terms that the member's data has been in; null if its agent didn't answer.
+    /// </summary>
+    public IReadOnlyList<long>? PastTerms { get; init; }
+
+    /// <summary>Whether the member is a master.</summary>
+    public bool IsMaster { get; init; }
+
+    /// <summary>The host that a replica copies, or tries to; null for a master.</summary>
+    public string? Upstream { get; init; }
+
+    /// <summary>The port of <see cref="Upstream"/>.</summary>
+    public int UpstreamPort { get; init; }
+
+    /// <summary>Whether a replica has all data of <see cref="Upstream"/>, and gets its writes.</summary>
+    public bool IsLinkUp { get; init; }
+
+    /// <summary>
+    /// Whether a replica is still connected, but hasn't heard its master for several pings. The master may be dead, cut
+    /// off, or busy with one slow command. <see cref="IsLinkUp"/> is false then.
+    /// </summary>
+    public bool IsLinkStale { get; init; }
+
+    /// <summary>The seconds since a replica's link has closed; 0 if the link is up, or has never been up.</summary>
+    public long LinkDownSeconds { get; init; }
+
+    /// <summary>Whether a FAILOVER command is in progress on the member. Writes are paused meanwhile.</summary>
+    public bool IsSwitchingOver { get; init; }
+
+    /// <summary>What the member holds.</summary>
+    public Contents Contents { get; init; }
+
+    /// <summary>The member's replication id.</summary>
+    public string? ReplicationId { get; init; }
+
+    /// <summary>The member's replication offset. It starts at 0 after an AOF was loaded.</summary>
+    public long Offset { get; init; }
+
+    /// <summary>The replication id that a master had before its promotion (master_replid2).</summary>
+    public string? PreviousId { get; init; }
+
+    /// <summary>The offset up to which the member has the history of that previous replication id.</summary>
+    public long PreviousOffset { get; init; }
+
+    /// <summary>The replicas that are connected to it.</summary>
+    public IReadOnlyList<string>? Replicas { get; init; }
+
+    /// <summary>The <see cref="Replicas"/> that are up to date.</summary>
+    public IReadOnlyList<string>? InSync { get; init; }
+
+    /// <summary>Whether the member is a replica with a priority above 0.</summary>
+    public bool IsPromotable { get; init; }
+
+    /// <summary>Whether the member refuses writes because it can't write its files.</summary>
+    public bool HasDiskError { get; init; }
+
+    /// <summary>Whether the member has loaded an append-only file at its start.</summary>
+    public bool IsFromAof { get; init; }
+
+    /// <summary>
+    /// Whether the member has had the set's data since its start. Only then may Sentinels change its role.
+    /// </summary>
+    public bool HasJoined { get; init; }
+
+    /// <summary>Whether the member's pod is about to stop.</summary>
+    public bool IsLeaving { get; init; }
+
+    /// <summary>Whether the member is about to make itself the master.</summary>
+    public bool IsCandidate { get; init; }
+
+    /// <summary>What a server says, without what only its agent knows.</summary>
+    /// <param name="host">The member's host name.</param>
+    /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
+    /// <param name="pingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
+    public static MemberReport From(string host, InfoText info, int pingSeconds = ReplicaLink.DefaultPingSeconds) =>
+        new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
+        {
+            IsMaster = info.Text("role") == "master",
+            Upstream = info.Text("role") == "master" ? null : info.Text("master_host"),
+            UpstreamPort = (int)info.Number("master_port"),
+            IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
+            IsLinkStale = ReplicaLink.IsStale(info, pingSeconds),
+            LinkDownSeconds = Math.Max(0, info.Number("master_link_down_since_seconds")),
+            IsSwitchingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
+            Contents = Rank(info.Contents),
+            ReplicationId = info.Text("master_replid"),
+            Offset = info.Number("master_repl_offset"),
+            PreviousId = info.Text("master_replid2"),
+            PreviousOffset = info.Number("second_repl_offset") - 1,
+            Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
+            InSync = [.. info.Replicas.Where(ReplicaLink.IsInSync).Select(replica => replica.Text("ip"))],
+            IsPromotable = info.Number("slave_priority") > 0,
+        };
+
+    /// <summary>
+    /// Ranks what a server holds. The rank is also used to prove that a member has a copy of the data, so a server that
+    /// is loading gets no higher rank: <see cref="Phase"/> reports that it is loading.
+    /// </summary>
+    private static Contents Rank(ServerContents contents) => contents switch
+    {
+        { Keys: > 0 } => Contents.Keys,
+        { HasFunctions: true } => Contents.Functions,
+        _ => Contents.Nothing,
+    };
+}

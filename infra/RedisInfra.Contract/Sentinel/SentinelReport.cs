@@ -1,0 +1,22 @@
+namespace RedisInfra.Contract.Sentinel;
+
+/// <summary>What agents tell each other about a Sentinel that monitors the set. Names in JSON never change.</summary>
+/// <param name="Address">The Sentinel's address and identity.</param>
+/// <param name="Term">The master that the Sentinel gives to clients, and its configuration epoch.</param>
+public sealed record SentinelReport(SentinelAddress Address, Term Term)
+{
+    /// <summary>Whether the Sentinel considers that master down.</summary>
+    public bool IsMasterDown { get; init; }
+
+    /// <summary>
+    /// Whether that master reported the role of a replica when the Sentinel last asked it: "role-reported" of SENTINEL
+    /// MASTER.
+    /// </summary>
+    public bool HasSeenReplica { get; init; }
+
+    /// <summary>Whether the Sentinel tries to promote a replica.</summary>
+    public bool IsPromoting { get; init; }
+
+    /// <summary>The Sentinel's down-after-milliseconds; 0 if an agent of an earlier version has reported.</summary>
+    public int DownAfterMs { get; init; }
+}
