@@ -62,8 +62,7 @@ switch (args)
 
 static async Task<int> RunAsync(Pod pod, Supervisor supervisor)
 {
-    var version = typeof(Supervisor).Assembly.GetName().Version?.ToString(3);
-    pod.Log.Write("begin", $"this is version {version} of the agent");
+    pod.Log.Write("begin", "the agent has started");
     // The history comes first, because the supervisor compares its server's role with the role in the history.
     List<Task> tasks = [EventFile.KeepInPodAsync(pod)];
     if (supervisor is FolderSupervisor folders)
