@@ -30,9 +30,13 @@ public sealed class FailedSwitchoverTests : ProjectFixture
             stopped.Failed($"RI4678 {master}");
         }
 
-        var continued = (await Project.UpAsync()).Succeeded();
+        // Only a preview lists the restart order. The Sentinels are unchanged, so they aren't in it.
+        var preview = (await Project.RunAsync("preview")).Succeeded();
+        Assert.Matches($"restart order: [^;]*{master}", preview.Output);
+        Assert.DoesNotMatch("restart order: [^;]*sentinel-", preview.Output);
 
-        Assert.DoesNotMatch("restart order: [^;]*sentinel-", continued.Output);
+        (await Project.UpAsync()).Succeeded();
+
         Assert.NotEqual(uid, await Project.UidAsync(master));
         await applications.GoOnAsync();
         await applications.HaveLostNothingAsync();

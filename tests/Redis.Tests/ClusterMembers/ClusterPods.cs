@@ -97,9 +97,12 @@ internal sealed class ClusterPods : IAsyncDisposable
     public async Task HasAllAsync()
     {
         await FormAsync();
-        foreach (var tag in s_tags)
-            Assert.Equal("100", await CliAsync(All[0], ["EXISTS", .. Keys(tag)]));
+        for (var shard = 0; shard < s_tags.Length; shard++)
+            Assert.Equal("100", await CountKeysAsync(shard));
     }
+
+    /// <summary>How many of the 100 keys that <see cref="FillAsync"/> has written to a shard exist.</summary>
+    public Task<string> CountKeysAsync(int shard) => CliAsync(All[0], ["EXISTS", .. Keys(s_tags[shard])]);
 
     /// <summary>Their pods and their disks are gone at once.</summary>
     public async Task LoseAsync(params IEnumerable<LocalPod> pods)

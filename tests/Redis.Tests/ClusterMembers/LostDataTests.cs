@@ -214,6 +214,9 @@ public sealed class LostDataTests
         await pods.FormAsync();
 
         Assert.Equal("OK", await pods.CliAsync(pods.Of(0, 0), "SET", "c", "1"));
+        Assert.Equal("100", await pods.CountKeysAsync(shard: 0));
+        Assert.Equal("0", await pods.CountKeysAsync(shard: 1));
+        Assert.Equal("100", await pods.CountKeysAsync(shard: 2));
     }
 
     /// <summary>Nobody is left who could know anybody, and <c>up</c> forms a cluster of them.</summary>

@@ -19,11 +19,12 @@ public sealed class AtomicTests(ITestOutputHelper output)
     public async Task RunAsync_OutAndInUnderLoad_TheBestMethodLosesNothing(string version, MigrationMethod method)
     {
         await using var cluster = await MoveCluster.StartAsync(replicas: 1, version: version);
+        var target = await cluster.PreviewAsync(cluster.Out);
         await cluster.Keys.FillAsync(4000);
         await using var load = await cluster.StartLoadAsync();
         var nodes = cluster.Watch();
 
-        var grown = await cluster.MoveAsync(cluster.Out, nodes: nodes);
+        var grown = await cluster.MoveAsync(cluster.Out with { Target = target }, nodes: nodes);
         await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
         await cluster.Keys.AssertAllAsync();
         var shrunk = await cluster.MoveAsync(cluster.In, nodes: nodes);
@@ -35,8 +36,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
         Assert.True(report.IsClean, report.ToString());
         Assert.Equal(method == MigrationMethod.Windows, nodes.Sent.Any(sent => sent.Is("MIGRATE")));
         Assert.Equal(4, (await cluster.ObserveAsync()).Live.Count(view => view.Self.IsMaster));
-        // A few more slots move if the keys of the clients make some slots heavier than others.
-        Assert.InRange(grown.Moves.Sum(move => move.Slots.Count), 4096, 5461);
+        Assert.Equal(4096, grown.Moves.Sum(move => move.Slots.Count));
+        Assert.All(grown.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
     }
 
     [NewerServersTheory]

@@ -120,6 +120,19 @@ public sealed class MoveCluster : IAsyncDisposable
     public async Task<RespValue> AskingAsync(Member member, params string[] words) =>
         (await Nodes.ExecuteAsync(member, [RespCommand.Create("ASKING"), RespCommand.Create(words)], Token))[1];
 
+    /// <summary>
+    /// Plans now, as a preview does. Without keys, the planner exchanges no slots to even out the memory.
+    /// </summary>
+    public async Task<SlotTarget> PreviewAsync(RebalanceRequest request)
+    {
+        var rebalancer = new Rebalancer(Nodes, request);
+        RebalanceResult plan;
+        // Right after the start, the members may not agree yet.
+        while ((plan = await rebalancer.PlanAsync(Token)) is RebalanceResult.NotReady)
+            await Task.Delay(50, Token);
+        return Assert.IsType<SlotTarget>(plan.FindTarget());
+    }
+
     public Task<RebalanceOutcome> MoveAsync(
         RebalanceRequest request, MoveOptions? options = null, INodes? nodes = null) =>
         new Rebalancer(nodes ?? Nodes, request, options ?? new MoveOptions()).RunAsync(Token);

@@ -12,22 +12,24 @@ public sealed class OutAndInTests(ITestOutputHelper output)
     public async Task RunAsync_OutAndInUnderLoad_ClientsSeeNoErrorAndLoseNothing()
     {
         await using var cluster = await MoveCluster.StartAsync(replicas: 1);
+        var target = await cluster.PreviewAsync(cluster.Out);
         await cluster.Keys.FillAsync(4000);
         await using var load = await cluster.StartLoadAsync();
 
-        var grown = await cluster.MoveAsync(cluster.Out);
+        var grown = await cluster.MoveAsync(cluster.Out with { Target = target });
         await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
         await cluster.Keys.AssertAllAsync();
-        var shrunk = await cluster.MoveAsync(cluster.In);
+        var shrunk = await cluster.MoveAsync(cluster.In with { Target = new(target.Before[..3]) });
         await cluster.AssertAtRestAsync(5461, 5461, 5461, 0);
         await cluster.Keys.AssertAllAsync();
 
         var report = await load.StopAsync(cluster.Token);
         output.WriteLine($"out {grown.Elapsed}, in {shrunk.Elapsed}: {report}");
         Assert.True(report.IsClean, report.ToString());
-        // A few more slots move if the keys of the clients make some slots heavier than others.
-        Assert.InRange(grown.Moves.Sum(move => move.Slots.Count), 4096, 5461);
-        Assert.InRange(shrunk.Moves.Sum(move => move.Slots.Count), 4096, 5461);
+        Assert.Equal(4096, grown.Moves.Sum(move => move.Slots.Count));
+        Assert.All(grown.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
+        Assert.Equal(4096, shrunk.Moves.Sum(move => move.Slots.Count));
+        Assert.All(shrunk.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
         var observed = await cluster.ObserveAsync();
         Assert.Equal(4, observed.Live.Count(view => view.Self.IsMaster));
     }
