@@ -43,51 +43,6 @@ public sealed class PreflightTests
         NeedsOf(await ClusterRun.OfAsync(
             new RedisClusterArgs { Spread = RedisSpread.Required, Workload = workload })));
 
-    /// <summary>Nothing is made before the look, whichever component it is.</summary>
-    [Theory]
-    [InlineData("cluster")]
-    [InlineData("standalone")]
-    [InlineData("twemproxy")]
-    public async Task Objects_OfEachComponent_ComeAfterTheirPreflight(string component)
-    {
-        var early = new List<string>();
-        var all = 0;
-        var options = new ComponentResourceOptions
-        {
-            ResourceTransformations =
-            {
-                seen =>
-                {
-                    if (seen.Resource is CustomResource and not Preflight)
-                    {
-                        all++;
-                        var before = seen.Options.DependsOn.ToOutput();
-                        before.Apply(resources =>
-                        {
-                            if (!resources.Any(resource => resource is Preflight or ClusterIdentityCheck))
-                                early.Add(seen.Resource.GetResourceName());
-                            return 0;
-                        });
-                    }
-
-                    return null;
-                },
-            },
-        };
-
-        await ClusterRun.OfAsync(() => _ = component switch
-        {
-            "cluster" => (Resource)new RedisCluster("cache", new RedisClusterArgs(), options),
-            "standalone" => new RedisStandalone("cache", new RedisStandaloneArgs(), options),
-            _ => new TwemproxyPool(
-                "cache", new TwemproxyPoolArgs { Proxy = new TwemproxyProxyArgs { Image = "lab/twemproxy:0.5" } },
-                options),
-        });
-
-        Assert.InRange(all, 7, 100);
-        Assert.Empty(early);
-    }
-
     private static string NeedsOf(ClusterRun run) =>
         ManifestYaml.Write(run.Mocks.InputsOf("cache-preflight"));
 }

@@ -133,7 +133,7 @@ internal sealed class TamperedNamespace(FakeKubernetes cluster, string @namespac
         return FakeKubernetes.ToJson(new { nodeName = spec["nodeName"], containers, volumes = spec["volumes"] });
     }
 
-    private static JsonObject FieldsOf(string manager, bool ownsReplicas)
+    public static JsonObject FieldsOf(string manager, bool ownsReplicas)
     {
         var spec = new JsonObject { [ownsReplicas ? "f:replicas" : "f:template"] = new JsonObject() };
         return new JsonObject { ["manager"] = manager, ["fieldsV1"] = new JsonObject { ["f:spec"] = spec } };

@@ -1,0 +1,57 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Components.Tests.Health;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Components.Tests.Harness;
+
+/// <summary>
+/// The arrangement that the tests of a <see cref="FakeStack"/> share: the declared pods are ready at once, and their
+/// agents give fixed answers. A pod whose name ends in -0 is a master.
+/// </summary>
+internal sealed class FakeServers(FakeKubernetes cluster)
+{
+    /// <summary>What every Redis server answers to INFO, besides its role.</summary>
+    public Dictionary<string, object> Info { get; } = new()
+    {
+        ["redis_version"] = "8.8.0",
+        ["db0"] = "keys=300,expires=0",
+        ["used_memory"] = 30 << 20,
+        ["aof_enabled"] = 1,
+        ["aof_last_write_status"] = "ok",
+    };
+
+    /// <summary>One reply that has the answer to every call.</summary>
+    public AgentReply ReplyOf(string pod)
+    {
+        var role = pod.EndsWith("-0", StringComparison.Ordinal) ? "role:master" : "role:slave\nmaster_link_status:up";
+        var info = string.Join('\n', Info.Select(field => $"{field.Key}:{field.Value}").Append(role));
+        return FakeKubernetes.Reporting(info) with { Health = new() { Info = info }, Folders = [], Drift = [] };
+    }
+
+    /// <summary>Stores an object of the Kubernetes provider, with its pods.</summary>
+    public void Apply(JsonObject manifest)
+    {
+        // The fake merges metadata, and would keep an annotation that is no longer declared.
+        cluster.Find(manifest.Kind(), manifest.Name())?["metadata"]!.AsObject().Remove("annotations");
+        var fields = TamperedNamespace.FieldsOf(DeclaredObject.FieldManager, ownsReplicas: true);
+        cluster.Apply(manifest)["metadata"]!["managedFields"] = new JsonArray(fields);
+        Run();
+    }
+
+    /// <summary>Each workload has its pods, each PVC its volume, and each Service its endpoints.</summary>
+    public void Run()
+    {
+        foreach (var workload in cluster.OfKind(Kinds.StatefulSet).Concat(cluster.OfKind(Kinds.Deployment)))
+            cluster.RunPodsOf(workload);
+
+        foreach (var pvc in cluster.OfKind(Kinds.Pvc).Where(pvc => pvc["status"] is null))
+        {
+            var size = $"{pvc["spec"]!["resources"]!["requests"]!["storage"]}";
+            cluster.AddPvc(pvc.Name(), size)["metadata"] = pvc["metadata"]!.DeepClone();
+        }
+
+        cluster.OfKind(Kinds.Service).ForEach(cluster.AddEndpointsOf);
+    }
+}

@@ -1,0 +1,118 @@
+using System.Net;
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Health.Declared;
+using static RedisInfra.Components.Tests.Harness.FakeStack;
+
+namespace RedisInfra.Components.Tests.Rollout;
+
+/// <summary>Which restarts are refused, and which need consent.</summary>
+public sealed class RestartStackTests
+{
+    [Theory, Topologies]
+    public async Task Up_HarmlessRestart_ReplacesTheServersOnce(string topology)
+    {
+        var stack = await DeployAsync(topology);
+
+        (await stack.PreviewAsync(Restart)).Says("restart order: cache-");
+        (await stack.UpAsync(Restart)).Says("restarted, one after another");
+
+        stack.Updated.Clear();
+        await stack.UpAsync(Restart);
+        Assert.Empty(stack.Updated);
+    }
+
+    [Theory, Topologies(Except = "zookeeper")]
+    public async Task Up_ServersCouldNotLoadTheirData_IsRefusedDespiteConsent(string topology)
+    {
+        var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, allowDataLoss: always");
+
+        await stack.RefusesAsync(
+            "maxMemoryPercent: 10, image: 'redis:7.0.15'",
+            "RI4803 ", "300 keys in 30", "it would refuse writes", "RI4807 ", "new image has Redis 7.0");
+        await stack.RefusesAsync("engine: valkey", "RI4807 ", "Keep Redis 8.8", "restore a backup");
+    }
+
+    [Theory, Topologies]
+    public async Task Up_KubernetesWouldNotRunTheNewPods_IsRefused(string topology)
+    {
+        var stack = await DeployAsync(topology);
+        stack.Cluster.Create("ResourceQuota", "small", new { status = new { hard = new { memory = "1Gi" } } });
+        stack.Cluster.Requested = request =>
+        {
+            if (request.Verb == "dry-run")
+                throw new KubeException(HttpStatusCode.Forbidden, "Forbidden", "no such PriorityClass");
+        };
+
+        await stack.RefusesAsync(
+            "resources: { memory: 100Gi }",
+            "RI4810 ", "no such PriorityClass", "small allows 1Gi", "the largest node has");
+    }
+
+    [Theory, Topologies(Except = "zookeeper")]
+    public async Task Up_KeysWouldBeEvicted_NeedsConsentToExactlyThisChange(string topology)
+    {
+        const string Smaller = "maxMemoryPercent: 10";
+        var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, maxMemoryPolicy: allkeys-lru");
+
+        var consent = ConsentIn(await stack.RefusesAsync(Smaller, "RI4805 ", "would evict about"));
+
+        (await stack.UpAsync($"{Smaller}, {consent}")).Says("[effect: data-loss]", "restarted");
+        await stack.RefusesAsync($"{Smaller}, {consent}, resources: {{ memory: 200Mi }}", "RI4805 ");
+    }
+
+    [Theory]
+    [InlineData("standalone", "")]
+    [InlineData("twemproxy", "")]
+    [InlineData("cluster", "replicasPerShard: 0")]
+    [InlineData("zookeeper", "servers: 1")]
+    public async Task Up_OnlyCopyIsInItsPod_IsRefusedUnlessItIsACache(string topology, string settings)
+    {
+        const string AsCache = $"{Restart}, allowDataLoss: always";
+        var stack = await DeployAsync(topology, $"{Ephemeral}, {settings}");
+
+        await stack.RefusesAsync(Restart, "RI4801 ");
+
+        (await stack.PreviewAsync(AsCache)).Says("[effect: data-loss]", "must restart");
+        (await stack.UpAsync(AsCache)).Says("restarted");
+    }
+
+    [Fact]
+    public async Task Up_FirstReplicasTogetherWithARestart_NeedsTwoSteps()
+    {
+        const string Replicas = "replicasPerShard: 1";
+        var stack = await DeployAsync(
+            "cluster", "replicasPerShard: 0, memoryGuard: false, persistence: { appendOnly: 'off', snapshots: false }");
+        stack.Servers.Info["aof_enabled"] = 0;
+
+        await stack.RefusesAsync($"{Replicas}, nodeTimeout: 7s", "RI4802 ", "900 keys");
+
+        await stack.UpAsync(Replicas);
+        (await stack.UpAsync($"{Replicas}, nodeTimeout: 7s")).Says("6 pods restarted");
+    }
+
+    [Fact]
+    public async Task Up_FilesWouldExceedTheSizeLimit_IsRefused()
+    {
+        var stack = await DeployAsync("sentinel", "storage: { ephemeral: { sizeLimit: 500Mi } }");
+
+        await stack.RefusesAsync("storage: { ephemeral: { sizeLimit: 16Mi } }", "RI4815 ", "sizeLimit is 16.0 MiB");
+    }
+
+    [Theory]
+    [InlineData("image: 'registry.example/own:one'")]
+    [InlineData("pod: { pullPolicy: Always }")]
+    [InlineData("pod: { initContainers: [ { name: fetch, image: 'busybox:1.37.0' } ] }")]
+    public async Task Up_NewPodMightNotStart_RestartsOnlyAfterATestPodHasRun(string change)
+    {
+        var stack = await DeployAsync("standalone");
+
+        stack.Cluster.WhyNotReady = pod => new ReadinessException("it crashes", [], isTimeout: false, pod);
+        await stack.UpFailsAsync(change, "RI4813 ", "it crashes", "No pod was restarted");
+
+        stack.Cluster.WhyNotReady = _ => null;
+        (await stack.UpAsync(change)).Says("1 pod restarted");
+        Assert.Single(stack.Cluster.OfKind(Kinds.Pod));
+    }
+}

@@ -1,0 +1,51 @@
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Health.Declared;
+using static RedisInfra.Components.Tests.Harness.FakeStack;
+
+namespace RedisInfra.Components.Tests.Stopping;
+
+public sealed class StopStackTests
+{
+    private const string Stopped = "stopped: true";
+
+    [Theory, Topologies]
+    public Task Up_NewDeploymentIsStopped_IsRefused(string topology) =>
+        new FakeStack(topology).RefusesAsync(Stopped, "RI4752 ", "can't be created as stopped");
+
+    [Theory, Topologies]
+    public async Task Stop_DataIsOnlyInPods_NeedsConsent(string topology)
+    {
+        var stack = await DeployAsync(topology, Ephemeral);
+
+        var consent = ConsentIn(await stack.RefusesAsync(Stopped, "RI4753 "));
+
+        await stack.UpAsync($"{Stopped}, {consent}");
+        Assert.Empty(stack.Cluster.OfKind(Kinds.Pod));
+        await stack.DestroyAsync();
+    }
+
+    [Theory]
+    [InlineData("standalone", "workload: deployment", "cache-data")]
+    [InlineData("cluster", "", "data-cache-0-0")]
+    public async Task Start_PvcWasDeletedMeanwhile_NeedsConsent(string topology, string settings, string pvc)
+    {
+        var stack = await DeployAsync(topology, settings);
+        await stack.UpAsync(Stopped);
+        stack.Cluster.Objects.Remove($"{Kinds.Pvc} prod/{pvc}");
+
+        (await stack.PreviewAsync(Stopped)).Says("RI4756 ");
+        var consent = ConsentIn(await stack.RefusesAsync("", $"RI4756 PVC {pvc}"));
+
+        await stack.UpAsync(consent);
+        Assert.NotEmpty(stack.Cluster.OfKind(Kinds.Pod));
+    }
+
+    [Fact]
+    public async Task Start_WithFewerShards_IsRefused()
+    {
+        var stack = await DeployAsync("twemproxy", "shards: 2");
+        await stack.UpAsync(Stopped);
+
+        await stack.RefusesAsync("shards: 1", "RI4751 ");
+    }
+}
