@@ -1,6 +1,5 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Servers;
-using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;

@@ -3,7 +3,6 @@ using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Storage;
 

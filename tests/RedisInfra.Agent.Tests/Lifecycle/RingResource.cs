@@ -1,7 +1,6 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Agent.Cluster;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;

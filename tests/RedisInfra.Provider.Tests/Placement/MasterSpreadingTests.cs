@@ -8,7 +8,6 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Placement;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 

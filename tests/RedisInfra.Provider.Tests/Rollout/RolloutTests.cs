@@ -7,7 +7,6 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
