@@ -29,10 +29,10 @@ namespace RedisInfra.Provider;
 internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 {
     private readonly Dictionary<string, IResource> _resources;
-    private readonly DriftCheck _drift;
+    private readonly ProviderEnvironment _environment;
+    private readonly EngineLog _log;
     private readonly IdentityGuard _guard;
     private readonly RoleHolds _holds;
-    private readonly bool _acceptsAnyVersion;
 
     public RedisInfraProvider(IEngine engine, ProviderEnvironment environment)
     {
@@ -70,9 +70,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new RolloutResource(environment, log),
             new VolumesResource(environment, log),
         ];
-        _drift = new DriftCheck(environment, log);
+        _environment = environment;
+        _log = log;
         _holds = new RoleHolds(environment);
-        _acceptsAnyVersion = environment.AcceptsAnyVersion;
         _resources = resources.Select(StoppableResource.Wrap).ToDictionary(resource => resource.Schema.Token);
     }
 
@@ -85,7 +85,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
         var failures = ObjectSchema.For<Configuration>().Check(request.NewInputs).ToList();
-        if (!_acceptsAnyVersion)
+        if (!_environment.AcceptsAnyVersion)
             failures.AddRange(ProviderRelease.Check(request.NewInputs));
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
@@ -151,12 +151,14 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     {
         var resource = ResourceFor(request.Type);
         var diff = resource.Diff(request);
-        if (diff.Changes is false)
-        {
-            diff.Changes = await _drift.RunAsync(
-                request.Urn, cancellationToken => resource.WatchAsync(request, cancellationToken), cancellationToken);
-        }
+        if (diff.Changes is not false)
+            return diff;
 
+        var hasDrifted = await _environment.AskAsync<bool?>(
+            Timeouts.Plan, async deadline => await resource.HasDriftedAsync(request, deadline),
+            why => _log.UncheckedAsync(request.Urn, new Unchecked("its state", why)), cancellationToken);
+        // A missing answer fails --expect-no-changes. It isn't an error, because the update may repair the cause.
+        diff.Changes = hasDrifted ?? true;
         return diff;
     }
 

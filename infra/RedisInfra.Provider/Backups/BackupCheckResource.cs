@@ -1,7 +1,7 @@
-using System.Runtime.CompilerServices;
 using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
@@ -37,14 +37,14 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// <summary>How long a backup waits for broken servers, whose repair waits for the backup.</summary>
     private static readonly TimeSpan s_repairDelay = TimeSpan.FromSeconds(15);
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, DeclaredBackups inputs, CancellationToken cancellationToken)
     {
         var stuck = await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken);
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var key = await BackupKeyCheck.ReadAsync(client, inputs, recorded: null, cancellationToken);
         var hasKeyChanged = key.Refusal(inputs.Settings.Place) is not null;
-        yield return stuck.Count > 0 || hasKeyChanged ? Drift.Work : Drift.None;
+        return stuck.Count > 0 || hasKeyChanged;
     }
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);

@@ -1,5 +1,6 @@
 using k8s.Models;
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Errors;
@@ -27,8 +28,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     public string Kind => RestoreSpec.Kind;
 
-    protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
-        inputs.WatchAsync(environment, cancellationToken);
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, RestoreInputs inputs, CancellationToken cancellationToken) =>
+        inputs.IsUnfinishedAsync(environment, cancellationToken);
 
     protected override Task PreviewUnknownAsync(Urn urn) =>
         UncheckedAsync(urn, new FailureReason("some arguments aren't known yet"));

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
@@ -61,11 +60,10 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     }
 
     /// <summary>Both the DataImportCheck and the DataImport need an update until the restore is finished.</summary>
-    public async IAsyncEnumerable<Drift> WatchAsync(
-        ProviderEnvironment environment, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async Task<bool> IsUnfinishedAsync(ProviderEnvironment environment, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
         var record = await ReadRecordAsync(client, cancellationToken);
-        yield return record is { Stage: RestoreStage.Finished } && record.Request == Request ? Drift.None : Drift.Work;
+        return record is not { Stage: RestoreStage.Finished } || record.Request != Request;
     }
 }

@@ -1,3 +1,4 @@
+using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
@@ -17,8 +18,9 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
 {
     public string Kind => RestoreSpec.Kind;
 
-    protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
-        inputs.WatchAsync(environment, cancellationToken);
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, RestoreInputs inputs, CancellationToken cancellationToken) =>
+        inputs.IsUnfinishedAsync(environment, cancellationToken);
 
     protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
@@ -87,11 +86,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             "Slots that have moved stay at their new masters, and no pod was removed.", linked.Token);
     }
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        ClusterInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        yield return await HasOpenSlotsAsync(inputs, cancellationToken) ? Drift.Work : Drift.None;
-    }
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, ClusterInputs inputs, CancellationToken cancellationToken) =>
+        HasOpenSlotsAsync(inputs, cancellationToken);
 
     /// <summary>
     /// Whether a slot is open. Also false if a member is unreachable, which the Topology resource reports.

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -42,39 +41,51 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         return hasWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
 
-    public override async IAsyncEnumerable<Drift> WatchAsync(
-        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, ClusterInputs inputs, CancellationToken cancellationToken)
     {
-        if (Read(request.NewInputs) is not { } inputs)
-            yield break;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Read, cancellationToken);
-        var spreading = new MasterSpreading(environment, log, request.Urn, inputs);
-        while (true)
+        var wait = Timeouts.StartSettling(environment.Time);
+        do
         {
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
-            var drift = observed.Unreachable.Any()
-                ? Drift.Unknown(TopologySession.UncheckedMembers(observed.Unreachable))
-                : DriftOf(observed, inputs.Spec, WasAdopted(request.OldOutputs) is true);
+            if (observed.Unreachable.Any())
+            {
+                await log.UncheckedAsync(request.Urn, TopologySession.UncheckedMembers(observed.Unreachable));
+                return true;
+            }
+
+            var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
+            if (plan is FormationResult.NotReady)
+                continue;
+
+            var (hasWork, warnings) = DriftOf(plan, observed, inputs.Spec, WasAdopted(request.OldOutputs) is true);
+            await log.DriftAsync(request.Urn, warnings);
+            if (hasWork || warnings.Any())
+                return hasWork;
+
             // During an update, the engine asks after the Rollout has finished, so the roles after restarts count.
-            var spreads = drift is { HasWork: false, Warnings.IsEmpty: true }
-                && await spreading.HasWorkAsync(session.Connections, observed, cancellationToken);
-            yield return spreads ? Drift.Work : drift;
+            var spreading = new MasterSpreading(environment, log, request.Urn, inputs);
+            return await spreading.HasWorkAsync(session.Connections, observed, cancellationToken);
         }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        return true;
     }
 
-    private static Drift DriftOf(ObservedCluster observed, ClusterSpec spec, bool isAdopted) =>
-        FormationPlan.Plan(observed, spec.Desired) switch
+    private static (bool HasWork, IEnumerable<Diagnostic> Warnings) DriftOf(
+        FormationResult plan, ObservedCluster observed, ClusterSpec spec, bool isAdopted) =>
+        plan switch
         {
-            FormationResult.Steps => Drift.Work,
-            FormationResult.Refused refused => Drift.Stuck(refused.Diagnostics),
-            FormationResult.NotReady => Drift.Unsettled,
+            FormationResult.Steps => (true, []),
+            FormationResult.Refused refused => (false, refused.Diagnostics),
             // The slots are uneven if they were moved by hand, or by a change that was rolled back halfway. An adopted
             // cluster isn't rebalanced, unless a declared shard has no slots.
-            FormationResult.Adopt existing when !isAdopted || HasEmptyMaster(observed) => new Drift(
+            FormationResult.Adopt existing when !isAdopted || HasEmptyMaster(observed) => (
                 DifferencesFor(spec, existing.Differences).Any(IsUnevenSlots) || HasEmptyMaster(observed),
-                [.. existing.Differences.Where(difference => !IsUnevenSlots(difference))]),
-            _ => Drift.None,
+                existing.Differences.Where(difference => !IsUnevenSlots(difference))),
+            _ => (false, []),
         };
 
     /// <summary>With a balance by bytes, uneven numbers of slots are intended.</summary>

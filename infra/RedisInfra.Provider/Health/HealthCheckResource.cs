@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
 using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental.Provider;
@@ -52,8 +51,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         BaselineOf(request).Remove(KeptPvc.InputName), request.NewInputs.Remove(KeptPvc.InputName));
 
     /// <summary>The Preflight has already reported the findings, so they only cause an update here.</summary>
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<Declaration> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         var observation = await ObserveAsync(inputs, cancellationToken);
         var health = await EvaluateAsync(inputs, observation, cancellationToken);
@@ -61,7 +60,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             finding => finding.Action != UpAction.Warn || finding.Level == HealthLevel.Unknown);
         // A CronJob that this update has just created again is as declared, and changes no input of this resource.
         var lacksHoldCheck = observation.FindHoldChecksWithoutResult().Any();
-        yield return hasWork || lacksHoldCheck ? Drift.Work : Drift.None;
+        return hasWork || lacksHoldCheck;
     }
 
     protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -48,18 +47,20 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     /// <summary>Finds objects that were edited. Missing objects are found by a refresh.</summary>
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<MonitoringObjectsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
     {
         if (!inputs.CreatedObjects.Any())
-            yield break;
+            return false;
 
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         foreach (var declared in inputs.CreatedObjects)
         {
             if (await client.GetAsync(declared, cancellationToken) is { } found && WrittenContent.IsEdited(found))
-                yield return Drift.Work;
+                return true;
         }
+
+        return false;
     }
 
     /// <summary>

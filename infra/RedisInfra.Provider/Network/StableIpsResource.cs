@@ -1,7 +1,7 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Network;
@@ -17,14 +17,14 @@ namespace RedisInfra.Provider.Network;
 internal sealed class StableIpsResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.StableIps, StableIpsSpec>
 {
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var list = await GetOwnAsync(client, inputs, inputs.List, cancellationToken);
         var services = await ServicesAsync(client, inputs, cancellationToken);
         var isListEdited = list is not null && WrittenContent.IsEdited(list);
-        yield return isListEdited || !inputs.Outdated(IpsIn(list), services).IsEmpty ? Drift.Work : Drift.None;
+        return isListEdited || !inputs.Outdated(IpsIn(list), services).IsEmpty;
     }
 
     protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)

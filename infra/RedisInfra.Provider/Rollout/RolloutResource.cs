@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
@@ -21,19 +20,16 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     private const string AwaitedOutput = "awaited";
     private const string Postponed = "Pods that haven't crashed only restart when an up finds all pods again.";
 
-    public override async IAsyncEnumerable<Drift> WatchAsync(
-        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken)
     {
-        if (Read(request.NewInputs) is not { } inputs)
-            yield break;
-
         var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var outdated = await pods.DriftedAsync(cancellationToken);
         var generations = await pods.GenerationsAsync(cancellationToken);
         var moves = await new MoveFinder(environment, inputs, pods).FindAsync(limit: 1, pinned: [], cancellationToken);
         var setsDiffer = generations.Count < inputs.Workloads.Length
             || ChangedSets(generations, request.OldOutputs).Any();
-        yield return outdated.Length > 0 || setsDiffer || moves.Count > 0 ? Drift.Work : Drift.None;
+        return outdated.Length > 0 || setsDiffer || moves.Count > 0;
     }
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)

@@ -1,10 +1,8 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -33,11 +31,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         if (await client.GetAsync(inputs.Secret, cancellationToken) is null)
             return new ReadResponse { Id = "" };
-        var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
-        var drift = ServerDrift.From(answers);
-        foreach (var warning in Excerpt.Merge(drift.Warnings))
-            await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
-        await log.UncheckedAsync(request.Urn, drift.Unchecked);
+        await ReportManualChangesAsync(request.Urn, client, inputs, cancellationToken);
         // A pod that doesn't answer must not stop the refresh, which may find the missing object that broke it.
         return await base.ReadAsync(request, cancellationToken);
     }
@@ -46,19 +40,25 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// Finds manual changes, and a change that failed halfway. The engine doesn't see such a change once the stack file
     /// is rolled back.
     /// </summary>
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<CredentialsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var found = await client.GetAsync(inputs.Secret, cancellationToken);
         if (found is null || !inputs.Content.IsIn(found) || WrittenContent.IsEdited(found))
-        {
-            yield return Drift.Work;
-            yield break;
-        }
+            return true;
+        return await ReportManualChangesAsync(request.Urn, client, inputs, cancellationToken);
+    }
 
+    /// <returns>Whether an update has to revert a change, or to ask a server again.</returns>
+    private async Task<bool> ReportManualChangesAsync(
+        Urn urn, IKubeClient client, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+    {
         var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
-        yield return ServerDrift.From(answers);
+        var drift = ServerDrift.From(answers);
+        await log.DriftAsync(urn, drift.Warnings);
+        await log.UncheckedAsync(urn, ServerDrift.UncheckedPods(answers));
+        return drift.HasWork;
     }
 
     protected override async Task PreviewAsync(

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using System.Security.Cryptography.X509Certificates;
 using Pulumi;
 using Pulumi.Experimental;
@@ -44,10 +43,9 @@ internal sealed class GeneratedCertificateResource(
         return diff;
     }
 
-    public override async IAsyncEnumerable<Drift> WatchAsync(
-        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
     {
-        var inputs = Require(request.NewInputs);
         var lacksCopy = false;
         if (inputs.KubernetesOrNull is not null)
         {
@@ -57,7 +55,7 @@ internal sealed class GeneratedCertificateResource(
 
         foreach (var finding in CheckCaExpiry(inputs.Spec, request.OldOutputs))
             await log.WarnAsync(request.Urn, $"{finding with { Severity = Severity.Warning }}");
-        yield return lacksCopy ? Drift.Work : Drift.None;
+        return lacksCopy;
     }
 
     /// <summary>Reports if the update keeps a CA that has expired or expires soon.</summary>

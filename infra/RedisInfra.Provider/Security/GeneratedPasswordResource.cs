@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -17,12 +16,11 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
 {
     private const string ResultName = "result";
 
-    public override async IAsyncEnumerable<Drift> WatchAsync(
-        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken)
     {
-        var inputs = Require(request.NewInputs);
         var copy = await copies.FindAsync(inputs.Kubernetes, inputs.Spec.Key, cancellationToken);
-        yield return copy == request.OldOutputs.Text(ResultName) ? Drift.None : Drift.Work;
+        return copy != request.OldOutputs.Text(ResultName);
     }
 
     protected override Task PreviewAsync(

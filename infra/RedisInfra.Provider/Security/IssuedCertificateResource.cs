@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Pulumi;
@@ -43,14 +42,14 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
     }
 
     /// <summary>Finds a Certificate or a Secret that was deleted.</summary>
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<IssuedCertificateSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var exists = await IsServedAsync(client, inputs, cancellationToken)
             && await client.GetAsync(inputs.Certificate, cancellationToken) is not null
             && await client.GetAsync(inputs.Secret, cancellationToken) is not null;
-        yield return exists ? Drift.None : Drift.Work;
+        return !exists;
     }
 
     protected override Task RunAsync(

@@ -6,18 +6,17 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Security;
 
 /// <summary>Users and settings that somebody has changed in running servers.</summary>
-internal static class ServerDrift
+internal sealed record ServerDrift(bool HasWork, IReadOnlyList<Diagnostic> Warnings)
 {
     /// <summary>Reads the answers of pods. A difference that several pods have is reported once.</summary>
-    public static Drift From(IReadOnlyList<PodAnswer> answers)
+    public static ServerDrift From(IReadOnlyList<PodAnswer> answers)
     {
         var podsByChange = answers
             .SelectMany(answer => answer.Reply.Drift ?? [], (answer, change) => (answer.Pod, Change: change))
             .GroupBy(entry => entry.Change, entry => entry.Pod);
         var warnings = podsByChange.Select(pods => ManualChangeRules.Warning(pods.Key, Amounts.List(pods))).ToList();
-        var notChecked = UncheckedPods(answers).ToList();
         var mustRevert = warnings.Any(warning => warning.Is(SecurityErrors.ManualChange));
-        return new Drift(notChecked.Count > 0 || mustRevert, [.. warnings]) { Unchecked = [.. notChecked] };
+        return new(mustRevert || answers.Any(answer => !answer.IsDone), warnings);
     }
 
     /// <summary>The pods that didn't do what they were asked.</summary>

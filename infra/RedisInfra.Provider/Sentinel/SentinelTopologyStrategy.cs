@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -26,29 +25,31 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
 
     protected override bool IsIdentifiedByName => true;
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        SentinelInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, SentinelInputs inputs, CancellationToken cancellationToken)
     {
         await using var session = await SentinelSession.OpenAsync(
             environment, inputs, [], Timeouts.Read, cancellationToken);
-        while (true)
+        var wait = Timeouts.StartSettling(environment.Time);
+        do
         {
             var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
             var notChecked = SentinelWork.UncheckedMembers(observed, inputs.Spec).ToList();
             if (notChecked.Count > 0)
             {
-                yield return Drift.Unknown(notChecked);
-                continue;
+                await log.UncheckedAsync(request.Urn, notChecked);
+                return true;
             }
 
-            yield return SentinelSetPlanner.Plan(observed, inputs.Spec, []) switch
-            {
-                SentinelSetPlan.Steps => Drift.Work,
-                SentinelSetPlan.Refused refused => Drift.Stuck(refused.Reasons),
-                SentinelSetPlan.NotReady => Drift.Unsettled,
-                _ => Drift.None,
-            };
+            var plan = SentinelSetPlanner.Plan(observed, inputs.Spec, []);
+            if (plan is SentinelSetPlan.Refused refused)
+                await log.DriftAsync(request.Urn, refused.Reasons);
+            if (plan is not SentinelSetPlan.NotReady)
+                return plan is SentinelSetPlan.Steps;
         }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        return true;
     }
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
@@ -113,8 +114,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         }
 
         var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
-        foreach (var error in Excerpt.Merge(errors))
-            await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
+        await log.DriftAsync(request.Urn, errors);
         await log.UncheckedAsync(request.Urn, SentinelWork.UncheckedMembers(observed, inputs.Spec));
         var outputs = OutputsOf(bag, inputs);
         SentinelOutputs.AddObserved(outputs, inputs.Spec, observed, errors.Count == 0 ? "ok" : "degraded");

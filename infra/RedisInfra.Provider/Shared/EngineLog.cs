@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -22,6 +23,13 @@ internal sealed class EngineLog(IEngine engine)
 
     /// <inheritdoc cref="InfoAsync(Urn,EffectKind,string)"/>
     public Task WarnAsync(Urn urn, EffectKind kind, string text) => WarnAsync(urn, $"{new Effect(kind, text)}");
+
+    /// <summary>Warns of differences between servers and their declaration.</summary>
+    public async Task DriftAsync(Urn urn, params IEnumerable<Diagnostic> differences)
+    {
+        foreach (var difference in Excerpt.Merge(differences))
+            await WarnAsync(urn, EffectKind.Drift, $"{difference}");
+    }
 
     /// <summary>Warns that parts of an existing deployment couldn't be looked at.</summary>
     public async Task UncheckedAsync(Urn urn, params IEnumerable<Unchecked> parts)

@@ -20,10 +20,10 @@ internal interface IResource
     Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Observes the resource's servers repeatedly. They may need an update although the declaration hasn't changed, for
-    /// example because a server has lost its disk or addresses have changed. Changes nothing.
+    /// Whether the resource needs an update although its declaration hasn't changed, for example because a server has
+    /// lost its disk, or couldn't be checked. It warns of what an update can't correct, and changes nothing.
     /// </summary>
     /// <param name="request">The declared inputs, which haven't changed, and the last outputs.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken);
+    Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken);
 }

@@ -63,8 +63,9 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     /// <summary>The outputs that are known before anything is done.</summary>
     protected virtual IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, TInputs? inputs) => [];
 
-    protected virtual IAsyncEnumerable<Drift> WatchAsync(TInputs inputs, CancellationToken cancellationToken) =>
-        AsyncEnumerable.Empty<Drift>();
+    /// <inheritdoc cref="IResource.HasDriftedAsync" path="/summary"/>
+    protected virtual Task<bool> HasDriftedAsync(
+        DiffRequest request, TInputs inputs, CancellationToken cancellationToken) => Task.FromResult(false);
 
     public async Task<CheckResponse> CheckAsync(CheckRequest request, CancellationToken cancellationToken)
     {
@@ -122,8 +123,8 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
             ? RemoveAsync(request.Urn, inputs, cancellationToken)
             : Task.CompletedTask;
 
-    public virtual IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
-        Read(request.NewInputs) is { } inputs ? WatchAsync(inputs, cancellationToken) : AsyncEnumerable.Empty<Drift>();
+    public async Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken) =>
+        Read(request.NewInputs) is { } inputs && await HasDriftedAsync(request, inputs, cancellationToken);
 
     /// <summary>Reads the inputs; null if an input is invalid or not known yet.</summary>
     protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null)

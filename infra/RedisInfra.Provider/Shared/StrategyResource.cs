@@ -40,8 +40,8 @@ internal sealed class StrategyResource(params IReadOnlyList<IStrategy> strategie
     public Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken) =>
         StrategyFor(request.OldOutputs).DeleteAsync(request, cancellationToken);
 
-    public IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
-        StrategyFor(request.NewInputs).WatchAsync(request, cancellationToken);
+    public Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken) =>
+        StrategyFor(request.NewInputs).HasDriftedAsync(request, cancellationToken);
 
     private IStrategy StrategyFor(PropertyBag bag)
     {

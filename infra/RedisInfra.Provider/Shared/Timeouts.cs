@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Waiting;
+
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>Time limits for requests to servers.</summary>
@@ -23,4 +25,8 @@ internal static class Timeouts
 
     /// <summary>For removing what a failed or interrupted creation has made.</summary>
     public static readonly TimeSpan Leftovers = TimeSpan.FromMinutes(2);
+
+    /// <summary>The wait for a difference that may still disappear by itself, before it counts as drift.</summary>
+    public static Wait StartSettling(TimeProvider time) =>
+        new("the servers to agree", Settle, TimeSpan.FromMilliseconds(500), time);
 }

@@ -79,8 +79,8 @@ internal sealed class StoppableResource(StopBehavior behavior, IResource inner) 
     public Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken) =>
         inner.DeleteAsync(request, cancellationToken);
 
-    public IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
-        request.NewInputs.IsStopped() ? AsyncEnumerable.Empty<Drift>() : inner.WatchAsync(request, cancellationToken);
+    public async Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken) =>
+        !request.NewInputs.IsStopped() && await inner.HasDriftedAsync(request, cancellationToken);
 
     private async Task RefuseUnfinishedWorkAsync(UpdateRequest request, CancellationToken cancellationToken)
     {
@@ -89,8 +89,7 @@ internal sealed class StoppableResource(StopBehavior behavior, IResource inner) 
 
         var unchanged = new DiffRequest(
             request.Urn, request.Id, request.OldOutputs, request.NewInputs, [], request.NewInputs);
-        var drift = await inner.WatchAsync(unchanged, cancellationToken).FirstOrDefaultAsync(cancellationToken);
-        if (drift is { HasWork: true })
+        if (await inner.HasDriftedAsync(unchanged, cancellationToken))
             throw new DiagnosticException(StopErrors.Unfinished.At(NameOf(request.Urn), $"{work} isn't finished."));
     }
 

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
@@ -20,12 +19,9 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     private readonly VolumeGrowth _growth = new(environment, log);
     private readonly ServerPvcKeeper _keeper = new(environment, log);
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<VolumesSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        if (ServerPvc.From(inputs) is { } pvc)
-            yield return await _keeper.ExistsAsync(pvc, cancellationToken) ? Drift.None : Drift.Work;
-    }
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken) =>
+        ServerPvc.From(inputs) is { } pvc && !await _keeper.ExistsAsync(pvc, cancellationToken);
 
     protected override async Task PreviewAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {

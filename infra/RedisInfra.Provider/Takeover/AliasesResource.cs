@@ -1,5 +1,5 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
@@ -18,12 +18,13 @@ namespace RedisInfra.Provider.Takeover;
 internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Aliases, AliasRoutes>
 {
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<AliasRoutes> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, Inputs<AliasRoutes> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var aliases = await ServicesOf(client, inputs).ReadAsync(isTls: null, cancellationToken);
-        yield return new(aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate), [.. Foreign(inputs, aliases)]);
+        await log.DriftAsync(request.Urn, Foreign(inputs, aliases));
+        return aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate);
     }
 
     protected override async Task PreviewAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)

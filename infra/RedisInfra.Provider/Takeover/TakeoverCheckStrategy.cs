@@ -1,4 +1,5 @@
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
@@ -22,8 +23,9 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
 
     public string Kind => TakeoverSpec.Kind;
 
-    protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
-        inputs.WatchAsync(environment, log, cancellationToken);
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, TakeoverInputs inputs, CancellationToken cancellationToken) =>
+        inputs.IsUnfinishedAsync(environment, log, cancellationToken);
 
     protected override Task PreviewUnknownAsync(Urn urn) =>
         UncheckedAsync(urn, new FailureReason("some arguments aren't known yet"));

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Components;
@@ -52,13 +51,13 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     /// Both the DataImportCheck and the DataImport need an update until the switch is done, so each update repeats a
     /// rehearsal.
     /// </summary>
-    public async IAsyncEnumerable<Drift> WatchAsync(
-        ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async Task<bool> IsUnfinishedAsync(
+        ProviderEnvironment environment, EngineLog log, CancellationToken cancellationToken)
     {
         TakeoverProgress? progress = null;
         await RunAsync(
             environment, log, null, async (run, deadline) => progress = await run.ReadProgressAsync(deadline),
             cancellationToken);
-        yield return progress?.Work is null ? Drift.None : Drift.Work;
+        return progress?.Work is not null;
     }
 }

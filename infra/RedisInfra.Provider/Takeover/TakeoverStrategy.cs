@@ -1,3 +1,4 @@
+using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 
@@ -9,8 +10,9 @@ internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLo
 {
     public string Kind => TakeoverSpec.Kind;
 
-    protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
-        inputs.WatchAsync(environment, log, cancellationToken);
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, TakeoverInputs inputs, CancellationToken cancellationToken) =>
+        inputs.IsUnfinishedAsync(environment, log, cancellationToken);
 
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         change.Inputs.RunAsync(

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -20,29 +20,28 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     /// Reports work when another ring is served than the declared one, or when a shard has lost its record of the ring
     /// with its disk.
     /// </summary>
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        RingInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    protected override async Task<bool> HasDriftedAsync(
+        DiffRequest request, RingInputs inputs, CancellationToken cancellationToken)
     {
         await using var session = await RingSession.OpenAsync(
             environment, inputs, inputs, inputs.Access, Timeouts.Read, cancellationToken);
         if (await RingWork.UncheckedShardsAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
-            yield return Drift.Unknown(notChecked);
-        else
-            yield return await DriftOfAsync(session, inputs, cancellationToken);
-    }
+        {
+            await log.UncheckedAsync(request.Urn, notChecked);
+            return true;
+        }
 
-    private async Task<Drift> DriftOfAsync(RingSession session, RingInputs inputs, CancellationToken cancellationToken)
-    {
         try
         {
             var view = await _work.ObserveAsync(session, inputs, inputs, cancellationToken);
-            return view is { HasWork: true } ? Drift.Work : Drift.None;
+            return view is { HasWork: true };
         }
         catch (DiagnosticException refused) when (refused is not UnreachableException)
         {
             // Only warn, because the update may repair the shards before it reaches this resource. If it doesn't, this
             // resource refuses the update.
-            return Drift.Stuck(refused.Diagnostics) with { HasWork = true };
+            await log.DriftAsync(request.Urn, refused.Diagnostics);
+            return true;
         }
     }
 

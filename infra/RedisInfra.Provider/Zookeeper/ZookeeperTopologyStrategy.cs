@@ -1,3 +1,4 @@
+using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
 
@@ -12,9 +13,9 @@ internal sealed class ZookeeperTopologyStrategy(ProviderEnvironment environment,
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
-    protected override IAsyncEnumerable<Drift> WatchAsync(
-        ZookeeperInputs inputs, CancellationToken cancellationToken) =>
-        _work.WatchAsync(inputs, cancellationToken);
+    protected override Task<bool> HasDriftedAsync(
+        DiffRequest request, ZookeeperInputs inputs, CancellationToken cancellationToken) =>
+        _work.HasDriftedAsync(request.Urn, inputs, cancellationToken);
 
     protected override Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
         change.OldInputs is null ? Task.CompletedTask : _work.PreviewAsync(change, joins: true, cancellationToken);

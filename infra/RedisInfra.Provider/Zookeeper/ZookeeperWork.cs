@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
@@ -69,42 +68,38 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             Unknown, cancellationToken);
     }
 
-    /// <summary>Checks whether exactly the declared servers vote.</summary>
-    public async IAsyncEnumerable<Drift> WatchAsync(
-        ZookeeperInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>Whether other servers vote than the declared ones, or that can't be found out.</summary>
+    public async Task<bool> HasDriftedAsync(Urn urn, ZookeeperInputs inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
-        var resizer = new EnsembleResizer(
-            Access(client, inputs.Access.Password, Timeouts.Read), inputs.Where);
-        while (true)
+        var resizer = new EnsembleResizer(Access(client, inputs.Access.Password, Timeouts.Read), inputs.Where);
+        var wait = Timeouts.StartSettling(environment.Time);
+        EnsembleView view;
+        do
         {
-            var view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
+            view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
             var notServing = inputs.Spec.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
             if (notServing.Count > 0)
             {
-                yield return Drift.Unknown(Unchecked.Create(
-                    "the state", notServing.Select(server => (server.Pod, "no answer, or no leader"))));
+                var reasons = notServing.Select(server => (server.Pod, "no answer, or no leader"));
+                await log.UncheckedAsync(urn, Unchecked.Create("the state", reasons));
+                return true;
             }
-            else if (view.Split is { } split)
+
+            if (view is { Split: null, Configuration: { } configuration })
             {
-                // An election looks like this for a moment. If it lasts, it is reported as drift, and the update fails.
-                yield return Drift.Stuck(split) with { HasWork = null };
-            }
-            else if (view.Configuration is not { } configuration)
-            {
-                // If the ensemble stays unsettled, the update runs and reports the problem.
-                yield return Drift.Unsettled;
-            }
-            else
-            {
-                yield return ZookeeperPlanner.Plan(inputs.Where, configuration, view.Roles, inputs.Spec.Servers) switch
-                {
-                    ZookeeperPlan.Refused refused => Drift.Stuck(refused.Findings),
-                    ZookeeperPlan.Balanced => Drift.None,
-                    _ => Drift.Work,
-                };
+                var plan = ZookeeperPlanner.Plan(inputs.Where, configuration, view.Roles, inputs.Spec.Servers);
+                if (plan is ZookeeperPlan.Refused refused)
+                    await log.DriftAsync(urn, refused.Findings);
+                return plan is not (ZookeeperPlan.Refused or ZookeeperPlan.Balanced);
             }
         }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        // An election only looks like a split for a moment. The update fails if the ensemble stays unsettled.
+        if (view.Split is { } split)
+            await log.DriftAsync(urn, split);
+        return true;
     }
 
     private async Task ReportStepsAsync(
