@@ -156,7 +156,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
         var hasDrifted = await _environment.AskAsync<bool?>(
             Timeouts.Plan, async deadline => await resource.HasDriftedAsync(request, deadline),
-            why => _log.UncheckedAsync(request.Urn, new Unchecked("its state", why)), cancellationToken);
+            why => _log.UncheckedAsync(request.Urn, "its state", why), cancellationToken);
         // A missing answer fails --expect-no-changes. It isn't an error, because the update may repair the cause.
         diff.Changes = hasDrifted ?? true;
         return diff;

@@ -74,7 +74,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 }
             },
             why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
+                : log.UncheckedAsync(change.Urn, "the need for a backup", why),
             cancellationToken);
     }
 

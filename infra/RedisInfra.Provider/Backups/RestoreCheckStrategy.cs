@@ -92,7 +92,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                     await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
                 await client.DeleteAsync(inputs.RecordRef, cancellationToken);
             },
-            why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "what is left of the restore", why), cancellationToken);
 
     /// <summary>
     /// Warns if servers are only partly restored. The record may only say that a Job was started, so this also looks
@@ -217,7 +217,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                 : [refusal, .. await CompareAsync(client, change, reports, cancellationToken)]);
         }
 
-        await log.UncheckedAsync(change.Urn, Unchecked.Create("the keys", unreachable));
+        await log.UncheckedAsync(change.Urn, "the keys", unreachable);
         if (reports.Count == 0 && unreachable.Count == 0)
             await WarnOfKeptPvcsAsync(client, change, cancellationToken);
     }
@@ -312,8 +312,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     }
 
     private Task UncheckedAsync(Urn urn, FailureReason why) => log.UncheckedAsync(
-        urn,
-        new Unchecked("the restore", why) { Remedy = "It is checked again before up creates or restarts a server." });
+        urn, "the restore", why, remedy: "It is checked again before up creates or restarts a server.");
 
     private sealed record ServerAnswers(
         List<(string Pod, ServerReport Report)> Reports, List<(string Pod, string Why)> Unreachable);

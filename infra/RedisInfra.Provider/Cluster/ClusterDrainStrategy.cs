@@ -190,13 +190,13 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                 else
                     await log.WarnAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 if (plan.Moves is RebalanceResult.NotReady waiting)
-                    await log.UncheckedAsync(change.Urn, new Unchecked(MovingData, waiting.Reason));
+                    await log.UncheckedAsync(change.Urn, MovingData, new FailureReason(waiting.Reason));
             },
             async why =>
             {
                 await log.InfoAsync(
                     change.Urn, EffectKind.Data, $"{DrainFormatter.Who(request)}; unknown until deployed");
-                await log.UncheckedAsync(change.Urn, new Unchecked(MovingData, why));
+                await log.UncheckedAsync(change.Urn, MovingData, why);
             },
             cancellationToken);
 

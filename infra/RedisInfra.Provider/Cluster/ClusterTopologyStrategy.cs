@@ -52,7 +52,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
             if (observed.Unreachable.Any())
             {
-                await log.UncheckedAsync(request.Urn, TopologySession.UncheckedMembers(observed.Unreachable));
+                var reasons = TopologySession.UncheckedMembers(observed.Unreachable);
+                await log.UncheckedAsync(request.Urn, "the state", reasons);
                 return true;
             }
 
@@ -138,8 +139,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var unreachable = observed.Unreachable.ToList();
         if (unreachable.Count > 0)
         {
-            var reasons = unreachable.Select(view => (view.Member.Name, view.Detail));
-            await log.UncheckedAsync(request.Urn, Unchecked.Create("the state", reasons));
+            await log.UncheckedAsync(request.Urn, "the state", TopologySession.UncheckedMembers(unreachable));
             return await base.ReadAsync(request, cancellationToken);
         }
 

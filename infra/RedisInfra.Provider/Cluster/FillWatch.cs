@@ -21,7 +21,7 @@ internal sealed class FillWatch(ProviderEnvironment environment, EngineLog log)
             return false;
         return await environment.AskAsync(
             Timeouts.Plan, deadline => ObserveAsync(urn, inputs, shown.Saved, deadline),
-            why => log.UncheckedAsync(urn, new Unchecked("the fill of its shards", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "the fill of its shards", why), cancellationToken);
     }
 
     private async Task<bool> ObserveAsync(

@@ -37,7 +37,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         await environment.TryAsync(
             old is not null ? Timeouts.Plan : Timeouts.Preview,
             cancellationToken => ObserveAndReportAsync(urn, inputs, old, unknown, cancellationToken),
-            why => old is null ? log.InfoAsync(urn, unknown) : log.UncheckedAsync(urn, new Unchecked("its state", why)),
+            why => old is null ? log.InfoAsync(urn, unknown) : log.UncheckedAsync(urn, "its state", why),
             cancellationToken);
     }
 
@@ -77,7 +77,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
                 session.Connections, observed, cancellationToken);
         }
 
-        await log.UncheckedAsync(urn, TopologySession.UncheckedMembers(unreachable));
+        await log.UncheckedAsync(urn, "the state", TopologySession.UncheckedMembers(unreachable));
     }
 
     private async Task ReportFormationAsync(Urn urn, ClusterInputs inputs, ObservedCluster observed, string unknown)

@@ -52,8 +52,8 @@ internal sealed class TopologySession : IAsyncDisposable
     }
 
     /// <summary>The members that didn't answer.</summary>
-    public static IEnumerable<Unchecked> UncheckedMembers(IEnumerable<NodeView.Unreachable> unreachable) =>
-        Unchecked.Create("the state", unreachable.Select(view => (view.Member.Name, view.Detail)));
+    public static IEnumerable<(string Name, string Why)> UncheckedMembers(IEnumerable<NodeView.Unreachable> views) =>
+        views.Select(view => (view.Member.Name, view.Detail));
 
     /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
     public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)

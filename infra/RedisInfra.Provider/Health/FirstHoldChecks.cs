@@ -37,10 +37,7 @@ internal sealed class FirstHoldChecks(ProviderEnvironment environment, EngineLog
     }
 
     private Task WarnUncheckedAsync(Urn urn, string cronJob, FailureReason why) => log.UncheckedAsync(
-        urn,
-        new Unchecked($"whether a backup is held (CronJob {cronJob})", why)
-        {
-            Remedy = "Until a backup or the hourly check has run, status may not report a held backup. Run redisinfra "
-                + "backup list, which names the held backups.",
-        });
+        urn, $"whether a backup is held (CronJob {cronJob})", why,
+        remedy: "Until a backup or the hourly check has run, status may not report a held backup. Run redisinfra "
+            + "backup list, which names the held backups.");
 }

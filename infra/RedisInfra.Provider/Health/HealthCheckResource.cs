@@ -177,7 +177,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             },
             UncheckedAsync, cancellationToken);
 
-        Task UncheckedAsync(FailureReason why) => log.UncheckedAsync(urn, new Unchecked("the placement", why));
+        Task UncheckedAsync(FailureReason why) => log.UncheckedAsync(urn, "the placement", why);
 
         static bool IsSinglePoint(Finding finding) =>
             finding.Level != HealthLevel.Ok && finding.Message.Is(HealthErrors.SinglePointOfFailure);

@@ -34,7 +34,7 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken) =>
         environment.AskAsync<IReadOnlyList<Diagnostic>?>(
             Timeouts.Plan, deadline => ObserveAsync(urn, oldInputs, newInputs, deadline),
-            why => log.UncheckedAsync(urn, new Unchecked("its objects", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "its objects", why), cancellationToken);
 
     private async Task<IReadOnlyList<Diagnostic>?> ObserveAsync(
         Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken)

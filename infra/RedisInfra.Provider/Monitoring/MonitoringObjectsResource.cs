@@ -125,7 +125,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
                 var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
                 return await ServedAsync(client, inputs, cancellationToken);
             },
-            why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
+            why => exists ? log.UncheckedAsync(urn, "the kinds that the cluster serves", why)
                 : log.InfoAsync(urn, why.ToMessage(KubernetesErrors.NotCheckedYet.At(
                     inputs.Where, $"RedisInfra couldn't check which kinds the cluster serves: {why.Text}."))),
             cancellationToken);

@@ -61,10 +61,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         }
         else if (LostState.IsAdopted(declared))
         {
-            await log.UncheckedAsync(urn, new Unchecked("what the adoption changes", "the old state is lost")
-            {
-                Remedy = "Make sure that the declaration is the one that was deployed last.",
-            });
+            await log.UncheckedAsync(
+                urn, "what the adoption changes", new FailureReason("the old state is lost"),
+                remedy: "Make sure that the declaration is the one that was deployed last.");
         }
 
         return findings;
@@ -115,7 +114,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 }
                 return facts;
             },
-            why => isKnown ? log.UncheckedAsync(urn, new Unchecked("the Kubernetes cluster", why))
+            why => isKnown ? log.UncheckedAsync(urn, "the Kubernetes cluster", why)
                 : SkippedAsync(urn, subject, "the cluster", why),
             cancellationToken) ?? new PreflightFacts();
 

@@ -39,7 +39,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         if (DeclaredChange.From(bag) is not { } declared)
         {
             if (old is not null)
-                await log.UncheckedAsync(urn, new Unchecked("the data", "some arguments aren't known yet"));
+                await log.UncheckedAsync(urn, "the data", new FailureReason("some arguments aren't known yet"));
             return bag;
         }
 
@@ -64,7 +64,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
                 var found = await review.ObserveAsync(old, deadline);
                 return found with { Risks = [.. found.Risks, .. await review.Stop.FindRisksAsync(deadline)] };
             },
-            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
+            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "the data", why),
             cancellationToken);
         var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
         var hasUnusedConsent = restart is not null
@@ -242,7 +242,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await log.InfoAsync(urn, EffectKind.Data, conversion);
         if (restart.TestPodQuestion is { } open)
             await log.InfoAsync(urn, EffectKind.Unknown, $"a test pod shows, before any restart, {open}");
-        await log.UncheckedAsync(urn, restart.Gaps);
+        await log.UncheckedAsync(urn, "the data", DataRules.Unasked(restart.Servers));
+        if (restart.DryRunFailure is { } why)
+            await log.UncheckedAsync(urn, "whether Kubernetes accepts the new pods", why);
     }
 
     /// <summary>

@@ -4,7 +4,7 @@ using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -29,8 +29,8 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>The reasons to refuse the restart that can be found without creating anything.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
 
-    /// <summary>What couldn't be checked.</summary>
-    public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
+    /// <summary>Why the dry run of the new pods got no answer; null if it got one, or wasn't needed.</summary>
+    public FailureReason? DryRunFailure { get; init; }
 
     /// <summary>
     /// Whether a test pod must run first. This is the case if ready servers restart with an image or an agent that none

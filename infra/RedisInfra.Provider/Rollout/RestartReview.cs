@@ -9,6 +9,7 @@ using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -39,8 +40,8 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         if (restarting.Count == 0)
             return restart;
 
-        var gaps = restart.Gaps.ToList();
-        List<Risk?> risks = [.. restart.Risks, await DryRunAsync(gaps, cancellationToken)];
+        restart = await DryRunAsync(restart, cancellationToken);
+        List<Risk?> risks = [.. restart.Risks];
         // If no runAsUser is declared before or after the change, the cluster chooses the same user again.
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
         if (declaresUser && inputs.Spec.Volumes.Any(volume => !volume.IsEphemeral))
@@ -50,7 +51,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
         if (needsOtherNodes && await TryListAsync<V1Node>(cancellationToken) is { } nodes)
             risks.Add(PodCapacityRules.Nodes(inputs.Subject, inputs.Pod, nodes));
-        return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
+        return restart with { Risks = [.. risks.OfType<Risk>()] };
     }
 
     /// <summary>The part of <see cref="ObserveAsync"/> that is about the servers' data and volumes.</summary>
@@ -87,7 +88,6 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             Servers = servers,
             Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
-            Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
         };
 
         JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => pod.IsNamedAfter(workload.Name()));
@@ -165,21 +165,21 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         }
     }
 
-    private async Task<Risk?> DryRunAsync(List<Unchecked> gaps, CancellationToken cancellationToken)
+    private async Task<Restart> DryRunAsync(Restart restart, CancellationToken cancellationToken)
     {
         try
         {
             await client.DryRunAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
-            return null;
+            return restart;
         }
         catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingPermission)
         {
-            gaps.Add(new Unchecked("whether Kubernetes accepts the new pods", exception.Message));
-            return null;
+            return restart with { DryRunFailure = FailureReason.From(exception) };
         }
         catch (KubeException exception)
         {
-            return PodCapacityRules.Refused(inputs.Subject, exception);
+            var risk = PodCapacityRules.Refused(inputs.Subject, exception);
+            return risk is null ? restart : restart with { Risks = [.. restart.Risks, risk] };
         }
     }
 

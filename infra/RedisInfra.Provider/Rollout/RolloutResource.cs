@@ -66,10 +66,10 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
-                await log.UncheckedAsync(change.Urn, Unchecked.Create("the role", pods.UnreachablePods.Order()));
+                await log.UncheckedAsync(change.Urn, "the role", pods.UnreachablePods.Order());
             },
             why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, new Unchecked("the pods that restart", why)),
+                : log.UncheckedAsync(change.Urn, "the pods that restart", why),
             cancellationToken);
     }
 

@@ -57,7 +57,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
         var drift = ServerDrift.From(answers);
         await log.DriftAsync(urn, drift.Warnings);
-        await log.UncheckedAsync(urn, ServerDrift.UncheckedPods(answers));
+        await WarnOfUnansweredAsync(urn, answers);
         return drift.HasWork;
     }
 
@@ -212,7 +212,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         var unreachable = failed.Where(answer => !answer.IsRefused).ToList();
         if (unreachable.All(answer => isDeclaredAsBefore && !answer.IsReady))
         {
-            await log.UncheckedAsync(change.Urn, ServerDrift.UncheckedPods(unreachable));
+            await WarnOfUnansweredAsync(change.Urn, unreachable);
             return;
         }
 
@@ -238,4 +238,8 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 inputs.Where, $"The Secret couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
         }
     }
+
+    private Task WarnOfUnansweredAsync(Urn urn, IEnumerable<PodAnswer> answers) => log.UncheckedAsync(
+        urn, "the users and settings",
+        answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
 }

@@ -1,6 +1,5 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Security;
@@ -18,9 +17,4 @@ internal sealed record ServerDrift(bool HasWork, IReadOnlyList<Diagnostic> Warni
         var mustRevert = warnings.Any(warning => warning.Is(SecurityErrors.ManualChange));
         return new(mustRevert || answers.Any(answer => !answer.IsDone), warnings);
     }
-
-    /// <summary>The pods that didn't do what they were asked.</summary>
-    public static IEnumerable<Unchecked> UncheckedPods(IEnumerable<PodAnswer> answers) => Unchecked.Create(
-        "the users and settings",
-        answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
 }

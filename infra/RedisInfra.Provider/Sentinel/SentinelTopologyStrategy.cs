@@ -37,7 +37,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
             var notChecked = SentinelWork.UncheckedMembers(observed, inputs.Spec).ToList();
             if (notChecked.Count > 0)
             {
-                await log.UncheckedAsync(request.Urn, notChecked);
+                await log.UncheckedAsync(request.Urn, "the state", notChecked);
                 return true;
             }
 
@@ -109,13 +109,13 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
         if (!observed.Answering.Any() && !observed.Watching.Any())
         {
-            await log.UncheckedAsync(request.Urn, new Unchecked("the state", "no server and no Sentinel answers"));
+            await log.UncheckedAsync(request.Urn, "the state", new FailureReason("no server and no Sentinel answers"));
             return await base.ReadAsync(request, cancellationToken);
         }
 
         var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         await log.DriftAsync(request.Urn, errors);
-        await log.UncheckedAsync(request.Urn, SentinelWork.UncheckedMembers(observed, inputs.Spec));
+        await log.UncheckedAsync(request.Urn, "the state", SentinelWork.UncheckedMembers(observed, inputs.Spec));
         var outputs = OutputsOf(bag, inputs);
         SentinelOutputs.AddObserved(outputs, inputs.Spec, observed, errors.Count == 0 ? "ok" : "degraded");
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };

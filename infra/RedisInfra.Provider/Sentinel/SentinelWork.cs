@@ -74,28 +74,27 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                     await log.InfoAsync(urn, EffectKind.Data, unknown + FormatReasons(notReady, observed));
 
                 if (old is not null)
-                    await log.UncheckedAsync(urn, UncheckedMembers(observed, old.Spec));
+                    await log.UncheckedAsync(urn, "the state", UncheckedMembers(observed, old.Spec));
             },
             async why =>
             {
                 await log.InfoAsync(urn, unknown);
                 if (old is not null)
-                    await log.UncheckedAsync(urn, new Unchecked("its state", why));
+                    await log.UncheckedAsync(urn, "its state", why);
             },
             cancellationToken);
     }
 
     /// <summary>The servers and Sentinels of <paramref name="set"/> that didn't report their state.</summary>
-    public static IEnumerable<Unchecked> UncheckedMembers(ObservedSet observed, DeclaredSet set)
+    public static IEnumerable<(string Name, string Why)> UncheckedMembers(ObservedSet observed, DeclaredSet set)
     {
         var ofSentinels = observed.Sentinels.Select(sentinel => (sentinel.Endpoint, sentinel.Problem));
         var ofServers = observed.Servers.Select(
             server => (server.Endpoint, Problem: server.IsLoading ? "it is still loading its data" : server.Problem));
         var problems = ofSentinels.Concat(ofServers).Where(entry => entry.Problem is not null)
             .ToLookup(entry => entry.Endpoint, entry => entry.Problem!);
-        var failures = set.Members.Concat(set.Sentinels)
+        return set.Members.Concat(set.Sentinels)
             .SelectMany(member => problems[member.Endpoint].Select(problem => (member.Name, problem)));
-        return Unchecked.Create("the state", failures);
     }
 
     private static string FormatSteps(SentinelSetPlan.Steps steps, DeclaredSet set, IEnumerable<DeclaredMember> leaving)

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
@@ -31,11 +32,28 @@ internal sealed class EngineLog(IEngine engine)
             await WarnAsync(urn, EffectKind.Drift, $"{difference}");
     }
 
-    /// <summary>Warns that parts of an existing deployment couldn't be looked at.</summary>
-    public async Task UncheckedAsync(Urn urn, params IEnumerable<Unchecked> parts)
+    /// <summary>Warns that a part of a deployment couldn't be checked. That never counts as healthy.</summary>
+    /// <param name="what">The part, worded so that it completes "RedisInfra couldn't check ...".</param>
+    /// <param name="remedy">What the user can do, as complete sentences; null for the usual remedy.</param>
+    public Task UncheckedAsync(Urn urn, string what, FailureReason why, string? remedy = null)
     {
-        foreach (var part in parts)
-            await WarnAsync(urn, EffectKind.Unknown, part.Why.ToMessage(part.At(urn)));
+        var resourceName = urn.ToString().Split("::")[^1];
+        var reason = why.Text.Trim().ReplaceLineEndings(" ").TrimEnd('.');
+        var text = $"RedisInfra couldn't check {what}: {reason}.";
+        var warning = KubernetesErrors.Unchecked.At(resourceName, text, remedy: remedy);
+        return WarnAsync(urn, EffectKind.Unknown, why.ToMessage(warning));
+    }
+
+    /// <summary>Warns once for all unreachable servers, with the first reason; not at all if there are none.</summary>
+    public async Task UncheckedAsync(Urn urn, string what, IEnumerable<(string Name, string Why)> unreachable)
+    {
+        if (unreachable.ToList() is not [var first, ..] servers)
+            return;
+
+        var names = Amounts.List(servers.Select(server => server.Name));
+        var hasOneReason = servers.All(server => server.Why == first.Why);
+        var reason = hasOneReason ? first.Why : $"for example {first.Name}: {first.Why}";
+        await UncheckedAsync(urn, $"{what} of {names}", new FailureReason(reason));
     }
 
     /// <summary>Shows progress, only live. Nothing waits for it, so that it doesn't slow the work down.</summary>

@@ -29,7 +29,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
                 if (!await ExistsAsync(inputs, deadline))
                     await WarnOfEmptyPvcAsync(urn, inputs);
             },
-            why => log.UncheckedAsync(urn, new Unchecked("its PVC", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "its PVC", why), cancellationToken);
     }
 
     public Task EnsureAsync(Urn urn, ServerPvc inputs, bool isNew, CancellationToken cancellationToken) => ActAsync(

@@ -63,7 +63,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         var refusals = await environment.AskAsync(
             Timeouts.Preview, deadline => RefusalsAsync(urn, inputs, old, deadline),
             why => isChanged
-                ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
+                ? log.UncheckedAsync(urn, "its PVCs", why)
                 : _growth.ReportUncheckedAsync(urn, inputs.Spec, why),
             cancellationToken);
         if (refusals is null)

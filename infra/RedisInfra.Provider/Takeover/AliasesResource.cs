@@ -40,7 +40,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
                 await RequireConsentAsync(change, services, await services.ReadAsync(isTls: null, deadline), deadline);
             },
             why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, new Unchecked("where its aliases lead", why)),
+                : log.UncheckedAsync(change.Urn, "where its aliases lead", why),
             cancellationToken);
     }
 
@@ -66,7 +66,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         environment.CleanUpAsync(
             inputs.Kubernetes,
             client => ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken),
-            why => log.UncheckedAsync(urn, new Unchecked("its aliases", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "its aliases", why), cancellationToken);
 
     /// <summary>Reports each Service that leads to other servers as a loss, and throws unless that is allowed.
     /// </summary>

@@ -56,7 +56,7 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
             _ => inputs.RunAsync(
                 environment, log, urn, (run, cancellationToken) => run.ForgetAsync(cancellationToken),
                 cancellationToken),
-            why => log.UncheckedAsync(urn, new Unchecked("what is left of the takeover", why)), cancellationToken);
+            why => log.UncheckedAsync(urn, "what is left of the takeover", why), cancellationToken);
 
     private async Task PreviewAsync(Urn urn, TakeoverRun run, CancellationToken cancellationToken)
     {
@@ -84,7 +84,7 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
         foreach (var warning in plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
         foreach (var (what, why) in plan.Unchecked)
-            await log.UncheckedAsync(urn, new Unchecked(what, why) { Remedy = UncheckedClientsRemedy });
+            await log.UncheckedAsync(urn, what, new FailureReason(why), UncheckedClientsRemedy);
         if (plan.SwitchRefusals.Count > 0)
         {
             var reasons = Amounts.Count(plan.SwitchRefusals.Count, "reason");
@@ -98,5 +98,5 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     }
 
     private Task UncheckedAsync(Urn urn, FailureReason why) => log.UncheckedAsync(
-        urn, new Unchecked("the takeover", why) { Remedy = "It is checked again before up creates a server." });
+        urn, "the takeover", why, remedy: "It is checked again before up creates a server.");
 }

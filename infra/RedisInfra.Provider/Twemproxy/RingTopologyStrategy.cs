@@ -25,9 +25,9 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     {
         await using var session = await RingSession.OpenAsync(
             environment, inputs, inputs, inputs.Access, Timeouts.Read, cancellationToken);
-        if (await RingWork.UncheckedShardsAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
+        if (await RingWork.FindMissingAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
         {
-            await log.UncheckedAsync(request.Urn, notChecked);
+            await log.UncheckedAsync(request.Urn, "the state", notChecked);
             return true;
         }
 

@@ -26,11 +26,11 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     }
 
     /// <summary>The shards that aren't asked, because they have no pod.</summary>
-    public static async Task<List<Unchecked>> UncheckedShardsAsync(
+    public static async Task<List<(string Name, string Why)>> FindMissingAsync(
         RingSession session, RingInputs inputs, CancellationToken cancellationToken)
     {
         var missing = inputs.Spec.Shards.Except(await session.ExistingAsync(inputs.Spec.Shards, cancellationToken));
-        return [.. Unchecked.Create("the state", missing.Select(server => (server.Name, "there is no such pod")))];
+        return [.. missing.Select(server => (server.Name, "there is no such pod"))];
     }
 
     /// <summary>Carries out the view's steps.</summary>
@@ -98,7 +98,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                 await using var session = await RingSession.OpenAsync(
                     environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, cancellationToken);
                 if (old is not null)
-                    await log.UncheckedAsync(urn, await UncheckedShardsAsync(session, old, cancellationToken));
+                    await log.UncheckedAsync(urn, "the state", await FindMissingAsync(session, old, cancellationToken));
                 RingView? view = null;
                 try
                 {
@@ -113,7 +113,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                 if (view is not null && await MakesMoveAsync(change, view, cancellationToken))
                     await ReportStepsAsync(change, session, view, cancellationToken);
             },
-            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
+            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "its shards", why),
             cancellationToken);
     }
 

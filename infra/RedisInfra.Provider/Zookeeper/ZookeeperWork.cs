@@ -48,7 +48,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         var urn = change.Urn;
         var inputs = change.Inputs;
         var old = change.OldInputs!;
-        Task Unknown(FailureReason why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
+        Task Unknown(FailureReason why) => log.UncheckedAsync(urn, "the votes", why);
 
         return environment.TryAsync(
             Timeouts.Plan,
@@ -82,7 +82,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             if (notServing.Count > 0)
             {
                 var reasons = notServing.Select(server => (server.Pod, "no answer, or no leader"));
-                await log.UncheckedAsync(urn, Unchecked.Create("the state", reasons));
+                await log.UncheckedAsync(urn, "the state", reasons);
                 return true;
             }
 
