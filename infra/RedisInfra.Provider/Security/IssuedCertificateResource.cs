@@ -28,16 +28,19 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         CheckRequest request, Inputs<IssuedCertificateSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
-        var isServed = inputs is null || await environment.AskAsync(
+        if (inputs is null)
+            return request.NewInputs;
+
+        var isMissing = await environment.AskAsync(
             s_queryTimeout,
-            async cancellationToken =>
+            async deadline =>
             {
-                var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-                return await IsServedAsync(client, inputs, cancellationToken);
+                var client = await environment.OpenKubernetes(inputs.Kubernetes, deadline);
+                return !await IsServedAsync(client, inputs, deadline);
             },
-            _ => Task.FromResult(true), cancellationToken);
-        if (!isServed)
-            failures.Add(new CheckFailure("", NotServed(inputs!).ToString()));
+            _ => Task.CompletedTask, cancellationToken);
+        if (isMissing)
+            failures.Add(new CheckFailure("", NotServed(inputs).ToString()));
         return request.NewInputs;
     }
 

@@ -69,6 +69,16 @@ public sealed class IssuedCertificateTests
         Assert.StartsWith("RI4008 ", Assert.Single(answer.Failures!).Reason);
     }
 
+    [Fact]
+    public async Task Check_ClusterDoesNotAnswer_RefusesNothing()
+    {
+        _cluster.ConnectFailure = new IOException("connection refused");
+
+        var answer = await _provider.Check(new CheckRequest(s_urn, Bags.Of(), Inputs, []), CancellationToken.None);
+
+        Assert.Empty(answer.Failures!);
+    }
+
     /// <summary>cert-manager keeps the Secret of a deleted Certificate.</summary>
     [Fact]
     public async Task Delete_Always_DeletesTheSecretToo()
