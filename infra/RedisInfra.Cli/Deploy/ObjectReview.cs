@@ -109,7 +109,7 @@ internal sealed record ObjectReview(
             return From(deployment.Name, declaration, observation);
         }
         catch (Exception failure)
-            when (failure is DiagnosticException || ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+            when (failure is DiagnosticException || MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
             // The provider makes the same observation in the preview, and reports why it fails.
             return None with { NeedPreflight = [deployment.Name] };

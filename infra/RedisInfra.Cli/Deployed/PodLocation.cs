@@ -41,7 +41,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
     public static bool IsUnreadable(Exception failure, CancellationToken cancellationToken) =>
         failure is DiagnosticException refusal
             ? !refusal.Has(KubernetesErrors.OtherCluster)
-            : ProviderEnvironment.GaveNoAnswer(failure, cancellationToken);
+            : MissingAnswers.GaveNoAnswer(failure, cancellationToken);
 
     /// <summary>Opens the API of the Kubernetes cluster; refuses a cluster with another identity.</summary>
     public Task<KubeClient> ConnectAsync(CancellationToken cancellationToken) => KubeClient.ConnectAsync(

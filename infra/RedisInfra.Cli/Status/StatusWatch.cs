@@ -62,7 +62,7 @@ internal sealed class StatusWatch(Func<CancellationToken, Task<StackStatus>> rea
         {
             return Unknown(failure.Diagnostics);
         }
-        catch (Exception failure) when (ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+        catch (Exception failure) when (MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
             return Unknown(limit.Token.IsCancellationRequested
                 ? $"The check had no result within {Amounts.About(Timeout)}."

@@ -51,7 +51,7 @@ internal sealed record DeploymentUsage(string Name, IReadOnlyList<ShardUsage> Sh
             var server = connections.At(new Member(pod, 0, 0, pod, PodLayout.ServerPort));
             return await reader.ReadAsync(master, server, cancellationToken);
         }
-        catch (Exception failure) when (ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+        catch (Exception failure) when (MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
             return new(master.Shard, pod) { Failure = failure.Message };
         }

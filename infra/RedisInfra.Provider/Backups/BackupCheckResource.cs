@@ -73,9 +73,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                         await log.WarnAsync(change.Urn, $"{refusal with { Severity = Severity.Warning }}");
                 }
             },
-            why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, "the need for a backup", why),
-            cancellationToken);
+            why => log.UncheckedUnlessNewAsync(change, "the need for a backup", why), cancellationToken);
     }
 
     protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)

@@ -240,7 +240,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         {
             return failure.Diagnostics;
         }
-        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, CancellationToken.None))
+        catch (Exception exception) when (MissingAnswers.GaveNoAnswer(exception, CancellationToken.None))
         {
             // The refusal must not become a warning because its advice couldn't be found.
             return [];
@@ -268,21 +268,11 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         foreach (var pod in pods.Where(pod => !pod.HasEnded()))
         {
-            var report = await environment.AskAsync(
-                Timeouts.Read,
-                async deadline =>
-                {
-                    var reply = await client.AskAgentAsync(pod, new AgentCall.Describe(), deadline);
-                    return reply.Server ?? throw new IOException(reply.Message);
-                },
-                why =>
-                {
-                    answers.Unreachable.Add((pod.Name(), why.Text));
-                    return Task.CompletedTask;
-                },
-                cancellationToken);
-            if (report is not null)
+            var reply = await environment.CallAsync(client, pod, new AgentCall.Describe(), cancellationToken);
+            if (reply.Server is { } report)
                 answers.Reports.Add((pod.Name(), report));
+            else
+                answers.Unreachable.Add((pod.Name(), reply.Message));
         }
 
         return answers;

@@ -56,7 +56,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     {
         await environment.TryAsync(
             Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(environment, change, deadline),
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
@@ -111,7 +111,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             return;
         var before = change.OldInputs with { Access = change.Inputs.Access };
         var hasOpenSlots = await environment.AskAsync(
-            Timeouts.Plan, deadline => HasOpenSlotsAsync(before, deadline), _ => Task.CompletedTask, cancellationToken);
+            Timeouts.Plan, deadline => HasOpenSlotsAsync(before, deadline), cancellationToken);
         if (!hasOpenSlots)
             return;
         await using var session = await TopologySession.OpenAsync(
@@ -238,7 +238,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                     throw new DiagnosticException(refusal);
                 await log.WarnAsync(change.Urn, refusal.ToString());
             },
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
 
     private static Diagnostic? FindUndeclared(DesiredCluster desired, ObservedCluster observed)
     {

@@ -54,7 +54,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
                 await log.InfoAsync(urn, await TakeAsync(urn, kubernetes, backup, cancellationToken));
             }
             catch (Exception exception) when (exception is DiagnosticException
-                || ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+                || MissingAnswers.GaveNoAnswer(exception, cancellationToken))
             {
                 throw Failure(kubernetes, backup, FailureReason.From(exception));
             }
@@ -133,10 +133,8 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
     {
         foreach (var server in servers)
         {
-            var reply = await environment.AskAsync(
-                Timeouts.Read, deadline => client.AskAgentAsync(server, new AgentCall.Describe(), deadline),
-                _ => Task.CompletedTask, cancellationToken);
-            if (reply?.Server is not { } report || InfoText.Parse(report.Info).Contents.HasData)
+            var reply = await environment.CallAsync(client, server, new AgentCall.Describe(), cancellationToken);
+            if (reply.Server is not { } report || InfoText.Parse(report.Info).Contents.HasData)
                 return false;
         }
 

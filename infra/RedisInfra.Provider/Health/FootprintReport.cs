@@ -34,14 +34,9 @@ internal sealed class FootprintReport(ProviderEnvironment environment, EngineLog
             return recorded;
 
         // The Preflight reports a Kubernetes cluster that doesn't answer.
-        return await environment.AskAsync(Timeouts.Read, ListAsync, _ => Task.CompletedTask, cancellationToken)
-            ?? recorded;
-
-        async Task<KeptPvc[]> ListAsync(CancellationToken deadline)
-        {
-            var client = await environment.OpenKubernetes(settings, deadline);
-            var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(null, deadline);
-            return [.. recorded.IntersectBy(pvcs.Select(pvc => pvc.Name()), kept => kept.Name)];
-        }
+        var pvcs = await environment.AskAsync(
+            settings, Timeouts.Read, (client, deadline) => client.ListAsync<V1PersistentVolumeClaim>(null, deadline),
+            cancellationToken);
+        return pvcs is null ? recorded : [.. recorded.IntersectBy(pvcs.Select(pvc => pvc.Name()), kept => kept.Name)];
     }
 }

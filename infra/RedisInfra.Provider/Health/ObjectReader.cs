@@ -275,7 +275,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                 Permission = $"{verb} on {Kinds.ResourceOf(kind)}",
             });
         }
-        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+        catch (Exception exception) when (MissingAnswers.GaveNoAnswer(exception, cancellationToken))
         {
             var reason = limit.HasExpired
                 ? $"the API server gave no answer within {Amounts.Time(Timeouts.Read)}"

@@ -63,7 +63,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             var drift = await CallAsync(pod.Name, new(credential, new AgentCall.FindDrift()), cancellationToken);
             return drift.Drift is { } changes ? pod with { ManualChanges = changes } : Failed(drift.Message);
         }
-        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+        catch (Exception exception) when (MissingAnswers.GaveNoAnswer(exception, cancellationToken))
         {
             var hasTimedOut = exception is OperationCanceledException;
             return Failed(hasTimedOut ? $"its agent gave no answer within {Amounts.Time(Timeout)}" : exception.Message);

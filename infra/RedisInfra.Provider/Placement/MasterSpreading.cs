@@ -80,7 +80,7 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
                 await spreader.RunAsync(inputs.Where, observed, plan, Report, cancellationToken);
         }
         catch (Exception exception) when (exception is RedisErrorException or DiagnosticException
-            || ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+            || MissingAnswers.GaveNoAnswer(exception, cancellationToken))
         {
             var why = FailureReason.From(exception);
             var text = $"The masters couldn't be spread over nodes and zones: {why.Text}.";

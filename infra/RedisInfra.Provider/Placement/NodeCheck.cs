@@ -29,13 +29,8 @@ internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSetti
             return [];
 
         var absent = await environment.AskAsync(
-            Timeouts.Read,
-            async deadline =>
-            {
-                var client = await environment.OpenKubernetes(kubernetes, deadline);
-                return await client.FindAbsentPodsAsync(Selector, deadline);
-            },
-            _ => Task.CompletedTask, cancellationToken);
+            kubernetes, Timeouts.Read, (client, deadline) => client.FindAbsentPodsAsync(Selector, deadline),
+            cancellationToken);
         return absent ?? [];
     }
 

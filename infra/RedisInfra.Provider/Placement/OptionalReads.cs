@@ -9,34 +9,19 @@ namespace RedisInfra.Provider.Placement;
 internal static class OptionalReads
 {
     /// <summary>All nodes; null without the RBAC permission.</summary>
-    public static async Task<NodeList?> ReadNodesAsync(
-        this IKubeClient client, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return new NodeList(await client.ListAsync<V1Node>(null, cancellationToken));
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return null;
-        }
-    }
+    public static async Task<NodeList?> ReadNodesAsync(this IKubeClient client, CancellationToken cancellationToken) =>
+        await client.ListIfAllowedAsync<V1Node>(cancellationToken) is { } nodes ? new NodeList(nodes) : null;
 
     /// <summary>The PersistentVolumes by the names of their PVCs; none without the RBAC permission.</summary>
     public static async Task<Dictionary<string, V1PersistentVolume>> ReadVolumesAsync(
         this IKubeClient client, CancellationToken cancellationToken)
     {
-        try
-        {
-            var volumes = await client.ListAsync<V1PersistentVolume>(null, cancellationToken);
-            var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(null, cancellationToken);
-            return pvcs
-                .Join(volumes, pvc => pvc.Spec?.VolumeName, volume => volume.Name(), (pvc, volume) => (pvc, volume))
-                .ToDictionary(bound => bound.pvc.Name(), bound => bound.volume);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
+        if (await client.ListIfAllowedAsync<V1PersistentVolume>(cancellationToken) is not { } volumes)
             return [];
-        }
+
+        var pvcs = await client.ListIfAllowedAsync<V1PersistentVolumeClaim>(cancellationToken) ?? [];
+        return pvcs
+            .Join(volumes, pvc => pvc.Spec?.VolumeName, volume => volume.Name(), (pvc, volume) => (pvc, volume))
+            .ToDictionary(bound => bound.pvc.Name(), bound => bound.volume);
     }
 }

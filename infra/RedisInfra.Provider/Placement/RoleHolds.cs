@@ -37,7 +37,7 @@ internal sealed class RoleHolds(ProviderEnvironment environment)
         do
         {
             await environment.TryAsync(
-                Timeouts.Read, deadline => HoldAsync(settings, deadline), _ => Task.CompletedTask, cancellationToken);
+                Timeouts.Read, deadline => HoldAsync(settings, deadline), cancellationToken);
         }
         while (await timer.WaitForNextTickAsync(cancellationToken));
     }

@@ -1,5 +1,4 @@
 using Pulumi;
-using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Preflight;
@@ -29,19 +28,12 @@ internal sealed class SupplyCheck(ProviderEnvironment environment, EngineLog log
 
         // The other checks of the preflight report a Kubernetes cluster that doesn't answer.
         var nodes = await environment.AskAsync(
-            Timeouts.Preview, deadline => ReadNodesAsync(settings, deadline), _ => Task.CompletedTask,
-            cancellationToken);
+            settings, Timeouts.Preview, (client, deadline) => client.ReadNodesAsync(deadline), cancellationToken);
         if (nodes is null)
             return;
 
         var findings = new SupplyRules(redundancy, nodes.SupplyOf(nodes.UsableBy(scheduling))).Check();
         foreach (var (_, message) in Finding.Summarize(findings.Where(finding => finding.Level != HealthLevel.Ok)))
             await log.WarnAsync(urn, $"{message}");
-    }
-
-    private async Task<NodeList?> ReadNodesAsync(KubernetesSettings settings, CancellationToken cancellationToken)
-    {
-        var client = await environment.OpenKubernetes(settings, cancellationToken);
-        return await client.ReadNodesAsync(cancellationToken);
     }
 }

@@ -20,10 +20,9 @@ internal static class FailedCreation
         ProviderEnvironment environment, KubernetesSettings settings, PreflightSpec recorded,
         CancellationToken cancellationToken) =>
         environment.AskAsync(
-            Timeouts.Read,
-            async deadline =>
+            settings, Timeouts.Read,
+            async (client, deadline) =>
             {
-                var client = await environment.OpenKubernetes(settings, deadline);
                 var reader = new PreflightReader(client, settings.Namespace);
                 var facts = await reader.ReadAsync(new PreflightSpec { Service = recorded.Service }, deadline);
                 if (facts.HasOwnService is not false || recorded.OwnPods is null)
@@ -31,7 +30,7 @@ internal static class FailedCreation
                 var pods = await client.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 return !pods.Any(PodDiagnosis.WasReady);
             },
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
 
     /// <summary>
     /// Whether no server has started on any of these exports: their folders were never assigned, and no pod mounts
@@ -42,10 +41,9 @@ internal static class FailedCreation
         ProviderEnvironment environment, KubernetesSettings settings, PreflightSpec recorded,
         IReadOnlyList<NfsUse> uses, CancellationToken cancellationToken) =>
         environment.AskAsync(
-            Timeouts.Read,
-            async deadline =>
+            settings, Timeouts.Read,
+            async (client, deadline) =>
             {
-                var client = await environment.OpenKubernetes(settings, deadline);
                 var secrets = await Concurrently.SelectAsync(
                     uses.SelectMany(use => use.Secrets),
                     name => client.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name, ""), deadline));
@@ -54,5 +52,5 @@ internal static class FailedCreation
                     .Any(pod => uses.Any(use => pod.Name().StartsWith(use.PodPrefix, StringComparison.Ordinal)));
                 return !hasPods && secrets.All(secret => secret is null);
             },
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
 }

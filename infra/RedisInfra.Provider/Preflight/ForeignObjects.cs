@@ -26,15 +26,16 @@ internal static class ForeignObjects
         // a new conflict, so other objects aren't listed.
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
-            var sets = await ListIfAllowedAsync<V1StatefulSet>(client, cancellationToken);
+            // A deployment only needs access to the kinds that it has itself. The pods are checked in any case.
+            var sets = await client.ListIfAllowedAsync<V1StatefulSet>(cancellationToken) ?? [];
             found.AddRange(sets.Select(set => FromWorkload(set, set.Spec?.Selector, set.Spec?.Template)));
-            var deployments = await ListIfAllowedAsync<V1Deployment>(client, cancellationToken);
+            var deployments = await client.ListIfAllowedAsync<V1Deployment>(cancellationToken) ?? [];
             found.AddRange(deployments.Select(item => FromWorkload(item, item.Spec?.Selector, item.Spec?.Template)));
             var services = await client.ListAsync<V1Service>(null, cancellationToken);
             found.AddRange(services.Select(FromService));
-            var policies = await ListIfAllowedAsync<V1NetworkPolicy>(client, cancellationToken);
+            var policies = await client.ListIfAllowedAsync<V1NetworkPolicy>(cancellationToken) ?? [];
             found.AddRange(policies.Select(policy => FromPolicy(policy, policy.Spec?.PodSelector)));
-            var budgets = await ListIfAllowedAsync<V1PodDisruptionBudget>(client, cancellationToken);
+            var budgets = await client.ListIfAllowedAsync<V1PodDisruptionBudget>(cancellationToken) ?? [];
             found.AddRange(budgets.Select(budget => FromPolicy(budget, budget.Spec?.Selector)));
         }
 
@@ -42,24 +43,6 @@ internal static class ForeignObjects
         found.AddRange(pods.Select(pod => From(pod) with { PodLabels = pod.Labels().OrEmpty() }));
         var conflicts = new LabelConflicts([.. declared.Selectors], declared.PodLabels);
         return [.. conflicts.Find(declared.Subject, found)];
-    }
-
-    /// <summary>
-    /// Returns an empty list without the RBAC permission: a deployment only needs access to the kinds of workloads
-    /// and policies that it has itself. The pods of workloads are checked in any case.
-    /// </summary>
-    private static async Task<IReadOnlyList<T>> ListIfAllowedAsync<T>(
-        IKubeClient client, CancellationToken cancellationToken)
-        where T : class, IKubernetesObject<V1ObjectMeta>
-    {
-        try
-        {
-            return await client.ListAsync<T>(null, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return [];
-        }
     }
 
     private static LabelledObject From(IKubernetesObject<V1ObjectMeta> item) =>

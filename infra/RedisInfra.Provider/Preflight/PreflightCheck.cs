@@ -42,9 +42,8 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         List<Diagnostic> findings = [.. changed, .. found];
         // An unreachable cluster isn't reported here: it was reported above, or will be by the search for unready pods.
         var conflicts = await environment.AskAsync(
-            Timeouts.Preview,
-            deadline => ForeignObjects.FindAsync(environment, recorded, allNeeds, deadline),
-            _ => Task.CompletedTask, cancellationToken);
+            Timeouts.Preview, deadline => ForeignObjects.FindAsync(environment, recorded, allNeeds, deadline),
+            cancellationToken);
         findings.AddRange(conflicts ?? []);
         if (KubernetesSettings.In(inputs) is not { } declared
             || !LostState.IsPossible(KubernetesSettings.In(old), declared))
@@ -55,7 +54,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         // An unreachable cluster was reported above. The update repeats this check, and fails without an answer.
         if (await environment.AskAsync(
             Timeouts.Preview, deadline => LostState.FindAsync(environment, allNeeds, deadline),
-            _ => Task.CompletedTask, cancellationToken) is { } lost)
+            cancellationToken) is { } lost)
         {
             findings.Add(lost);
         }

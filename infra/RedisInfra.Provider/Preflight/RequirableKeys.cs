@@ -30,15 +30,9 @@ internal static class RequirableKeys
             return newInputs.SetItem(Name, PropertyValues.Texts(required));
 
         // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
-        var keys = await environment.AskAsync(
-            Timeouts.Read,
-            async deadline =>
-            {
-                var client = await environment.OpenKubernetes(settings, deadline);
-                return Find(await client.ReadNodesAsync(deadline), sentinels, required);
-            },
-            _ => Task.CompletedTask, cancellationToken);
-        return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));
+        var nodes = await environment.AskAsync(
+            settings, Timeouts.Read, (client, deadline) => client.ReadNodesAsync(deadline), cancellationToken);
+        return newInputs.SetItem(Name, PropertyValues.Texts(Find(nodes, sentinels, required)));
     }
 
     private static async Task<bool> HasAbsentPodsAsync(
@@ -52,7 +46,7 @@ internal static class RequirableKeys
         return last.OfKind(Kinds.StatefulSet).Any(set => absent.Any(pod => pod.StatefulSet == set.Name));
     }
 
-    /// <param name="nodes">Null if the user may not list them.</param>
+    /// <param name="nodes">Null if the user may not list them, or the cluster doesn't answer.</param>
     private static string[] Find(NodeList? nodes, SpreadNeed sentinels, string[] required)
     {
         // Otherwise, users with different permissions would restart the Sentinels whenever they take turns.

@@ -61,11 +61,8 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
             unseen, async member => (Member: member, Pvcs: await FindPvcsAsync(member, cancellationToken)));
         return new(current, answers, [.. volumes.Where(found => found.Pvcs.Count > 0)]);
 
-        Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) => environment.AskAsync(
-            Timeouts.Read,
-            async deadline =>
-                (await client.AskAgentAsync(pod, new AgentCall.DescribeFolders(), deadline)).Folders,
-            _ => Task.CompletedTask, cancellationToken);
+        async Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) =>
+            (await environment.CallAsync(client, pod, new AgentCall.DescribeFolders(), cancellationToken)).Folders;
     }
 
     /// <summary>Runs a pod for each member that is about to start on an existing volume, and plans.</summary>
@@ -102,7 +99,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
         var waiting = observation.Answers.Where(answer => answer.Folders.Any(folder => !folder.IsAccepted));
         await Concurrently.ForEachAsync(waiting, answer => environment.TryAsync(
             Timeouts.Read, deadline => client.RefreshPodAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", deadline),
-            _ => Task.CompletedTask, cancellationToken));
+            cancellationToken));
     }
 
     private static string ToJson(FolderAssignment assignment) =>

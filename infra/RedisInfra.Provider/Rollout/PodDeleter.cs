@@ -134,7 +134,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
             // A refusal may pass, because a replica has often just restarted.
             if (reply.Outcome != AgentOutcome.Done)
             {
-                reply = await CallAsync(environment, client, master, new AgentCall.SwitchOver(null), cancellationToken);
+                reply = await environment.CallAsync(client, master, new AgentCall.SwitchOver(null), cancellationToken);
                 if (reply.Outcome == AgentOutcome.Done)
                     wait.Renew();
             }
@@ -200,24 +200,12 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
             return new ServerData.Zookeeper();
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
-        var reply = await CallAsync(environment, client, pod, new AgentCall.Describe(), cancellationToken);
+        var reply = await environment.CallAsync(client, pod, new AgentCall.Describe(), cancellationToken);
         var server = ServerData.FromReply(reply);
 
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
             ? new ServerData.Unreachable("it refuses the connection") : server;
-    }
-
-    /// <summary>Calls the agent of a pod. An agent that doesn't answer counts as unavailable.</summary>
-    private static async Task<AgentReply> CallAsync(
-        ProviderEnvironment environment, IKubeClient client, V1Pod pod, AgentCall call,
-        CancellationToken cancellationToken)
-    {
-        var why = "";
-        var reply = await environment.AskAsync(
-            Timeouts.Read, deadline => client.AskAgentAsync(pod, call, deadline),
-            reason => Task.FromResult(why = reason.Text), cancellationToken);
-        return reply ?? new AgentReply(AgentOutcome.Unavailable, why);
     }
 
     private static Durability DurabilityOf(V1StatefulSet? set) =>

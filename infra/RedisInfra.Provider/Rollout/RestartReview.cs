@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using k8s;
 using k8s.Models;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
@@ -46,10 +45,10 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
         if (declaresUser && inputs.Spec.Volumes.Any(volume => !volume.IsEphemeral))
             risks.Add(PodCapacityRules.OtherUser(inputs.Spec, inputs.Pod, restarting));
-        if (await TryListAsync<V1ResourceQuota>(cancellationToken) is { } quotas)
+        if (await client.ListIfAllowedAsync<V1ResourceQuota>(cancellationToken) is { } quotas)
             risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
-        if (needsOtherNodes && await TryListAsync<V1Node>(cancellationToken) is { } nodes)
+        if (needsOtherNodes && await client.ListIfAllowedAsync<V1Node>(cancellationToken) is { } nodes)
             risks.Add(PodCapacityRules.Nodes(inputs.Subject, inputs.Pod, nodes));
         return restart with { Risks = [.. risks.OfType<Risk>()] };
     }
@@ -148,20 +147,6 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             var pod = await client.GetAsync<V1Pod>(Namespace, name, cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
             await new AofRewrite(environment.Time, client, pod).RunAsync(cancellationToken);
-        }
-    }
-
-    /// <summary>Null without the RBAC permission, which is optional because no key depends on it.</summary>
-    private async Task<IReadOnlyList<T>?> TryListAsync<T>(CancellationToken cancellationToken)
-        where T : class, IKubernetesObject<V1ObjectMeta>
-    {
-        try
-        {
-            return await client.ListAsync<T>(null, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return null;
         }
     }
 

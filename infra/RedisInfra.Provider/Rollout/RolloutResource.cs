@@ -68,9 +68,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
                 await log.UncheckedAsync(change.Urn, "the role", pods.UnreachablePods.Order());
             },
-            why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, "the pods that restart", why),
-            cancellationToken);
+            why => log.UncheckedUnlessNewAsync(change, "the pods that restart", why), cancellationToken);
     }
 
     protected override async Task RunAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)

@@ -83,5 +83,5 @@ internal sealed class TestPod(ProviderEnvironment environment, KubernetesSetting
                 $"the pod {address.Name} to be deleted", Timeouts.Read, s_pollInterval, environment.Time);
             await wait.UntilAsync(async () => await client.GetAsync(address, deadline) is null, deadline);
         },
-        _ => Task.CompletedTask, cancellationToken);
+        cancellationToken);
 }

@@ -130,6 +130,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         return secret is null ? null : CredentialsContent.Read(secret, inputs.Content.Users.Keys);
     }
 
+    /// <summary>The Preflight reports an unreachable cluster, and the update repeats this check.</summary>
     private Task PreviewAbsentPodsAsync(Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
@@ -146,8 +147,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 var consequence = $"{Lockout} So up only applies the settings, and then stops.";
                 await log.WarnAsync(change.Urn, credentials.Absent.Warning(inputs.Where, consequence).ToString());
             },
-            // The Preflight reports an unreachable cluster, and the update repeats this check.
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
 
     /// <summary>
     /// Refuses to begin a change that would lock absent pods out. A change that has already begun may repeat its first

@@ -32,13 +32,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             return request.NewInputs;
 
         var isMissing = await environment.AskAsync(
-            s_queryTimeout,
-            async deadline =>
-            {
-                var client = await environment.OpenKubernetes(inputs.Kubernetes, deadline);
-                return !await IsServedAsync(client, inputs, deadline);
-            },
-            _ => Task.CompletedTask, cancellationToken);
+            inputs.Kubernetes, s_queryTimeout,
+            async (client, deadline) => !await IsServedAsync(client, inputs, deadline), cancellationToken);
         if (isMissing)
             failures.Add(new CheckFailure("", NotServed(inputs).ToString()));
         return request.NewInputs;

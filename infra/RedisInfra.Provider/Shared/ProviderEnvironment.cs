@@ -1,8 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Shared;
-using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -28,51 +26,6 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>The pods of workloads whose template was edited by hand.</summary>
     public RevertedPods RevertedPods { get; } = new();
-
-    /// <summary>Runs a query that a check can do without. A refusal is still thrown.</summary>
-    /// <param name="onUnreachable">Receives the reason if there is no answer.</param>
-    /// <returns>The answer; the default value if there is none.</returns>
-    public async Task<T?> AskAsync<T>(
-        TimeSpan timeout, Func<CancellationToken, Task<T>> query, Func<FailureReason, Task> onUnreachable,
-        CancellationToken cancellationToken)
-    {
-        using var limit = new TimeLimit(timeout, Time, cancellationToken);
-        try
-        {
-            return await query(limit.Token);
-        }
-        catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
-        {
-            var reason = limit.HasExpired
-                ? new FailureReason($"it gave no answer within {timeout.TotalSeconds} s")
-                : FailureReason.From(exception);
-            await onUnreachable(reason);
-            return default;
-        }
-    }
-
-    /// <summary>Does something that a preview or a check can do without.</summary>
-    /// <param name="onUnreachable">Receives the reason if that wasn't possible.</param>
-    public Task TryAsync(
-        TimeSpan timeout, Func<CancellationToken, Task> act, Func<FailureReason, Task> onUnreachable,
-        CancellationToken cancellationToken) =>
-        AskAsync(
-            timeout,
-            async deadline =>
-            {
-                await act(deadline);
-                return true;
-            },
-            onUnreachable, cancellationToken);
-
-    /// <summary>
-    /// Whether a question got no answer: the other side is unreachable, the API server has failed the request, or a
-    /// time limit has ended it. A refusal is an answer, and fails a preview.
-    /// </summary>
-    public static bool GaveNoAnswer(Exception exception, CancellationToken cancellationToken) =>
-        !cancellationToken.IsCancellationRequested
-        && (exception.IsUnreachable()
-            || exception is KubeException or HttpRequestException or OperationCanceledException);
 
     /// <summary>The environment of this machine.</summary>
     public static ProviderEnvironment System(CancellationToken engineGone) =>

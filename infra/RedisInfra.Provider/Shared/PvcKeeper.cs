@@ -70,7 +70,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
                 $"deletes {pvcs.Count} PVC(s) with their data, as declared: {NameRanges.List(pvcs)}");
         }
         catch (Exception exception)
-            when (settings.KeepsPvcs && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+            when (settings.KeepsPvcs && MissingAnswers.GaveNoAnswer(exception, cancellationToken))
         {
             await log.WarnAsync(urn, $"the PVCs of {whose} are kept, but can't be listed: "
                 + $"{exception.Message}. To see them: kubectl get pvc -n {settings.Namespace} -l {selector}");

@@ -25,15 +25,8 @@ internal static class PvcRequests
     public static async Task<IReadOnlyList<StorageClassFact>?> ListStorageClassesAsync(
         this IKubeClient client, CancellationToken cancellationToken)
     {
-        try
-        {
-            var classes = await client.ListAsync<V1StorageClass>("", null, cancellationToken);
-            return [.. classes.Select(StorageClassFact.From)];
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return null;
-        }
+        var classes = await client.ListIfAllowedAsync<V1StorageClass>(cancellationToken);
+        return classes?.Select(StorageClassFact.From).ToList();
     }
 
     /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>

@@ -39,9 +39,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
                 var services = ServicesOf(client, change.Inputs);
                 await RequireConsentAsync(change, services, await services.ReadAsync(isTls: null, deadline), deadline);
             },
-            why => change.IsNew ? Task.CompletedTask
-                : log.UncheckedAsync(change.Urn, "where its aliases lead", why),
-            cancellationToken);
+            why => log.UncheckedUnlessNewAsync(change, "where its aliases lead", why), cancellationToken);
     }
 
     protected override async Task RunAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)

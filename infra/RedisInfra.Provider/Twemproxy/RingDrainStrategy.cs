@@ -123,7 +123,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
                 var view = await _work.ObserveAsync(session, inputs, old, deadline);
                 return view is { IsInterrupted: true };
             },
-            _ => Task.CompletedTask, cancellationToken);
+            cancellationToken);
 
     /// <summary>Refuses to remove shards whose keys can't be moved first.</summary>
     private static void RefuseLoss(RingInputs inputs, RingView view)

@@ -113,8 +113,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                 if (view is not null && await MakesMoveAsync(change, view, cancellationToken))
                     await ReportStepsAsync(change, session, view, cancellationToken);
             },
-            why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "its shards", why),
-            cancellationToken);
+            why => log.UncheckedUnlessNewAsync(change, "its shards", why), cancellationToken);
     }
 
     /// <summary>
