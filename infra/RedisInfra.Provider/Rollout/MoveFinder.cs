@@ -14,14 +14,14 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>A planned move, with the pod and its group as they were observed.</summary>
 internal sealed record FoundMove(PodMove Move, V1Pod Pod, ImmutableArray<V1Pod> Group);
 
-/// <summary>Observes the pods of a Rollout, and finds the pods that <see cref="PodMovePlan"/> would move.</summary>
+/// <summary>Finds the pods of a Rollout that <see cref="PodMovePlan"/> would move.</summary>
 internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<RolloutSpec> inputs, RolloutPods pods)
 {
     /// <summary>The first moves; none while a pod is missing or not ready, or if the nodes may not be read.</summary>
     /// <param name="limit">The most moves to return. The server of each of these pods is asked for its role.</param>
     /// <param name="pinned">The names of pods that must stay.</param>
     public async Task<IReadOnlyList<FoundMove>> FindAsync(
-        int limit, IEnumerable<string> pinned, CancellationToken cancellationToken)
+        RolloutObservation rollout, int limit, IEnumerable<string> pinned, CancellationToken cancellationToken)
     {
         if (inputs.Spec.Moves is null)
             return [];
@@ -31,8 +31,8 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
             return [];
 
         var observed = inputs.Spec.Moves == MovedPods.Proxies
-            ? await ObserveProxiesAsync(client, nodes, cancellationToken)
-            : await ObserveServersAsync(client, nodes, cancellationToken);
+            ? await GroupProxiesAsync(client, rollout, nodes, cancellationToken)
+            : GroupServers(rollout, nodes);
         if (observed is null || observed.Plan().IsEmpty)
             return [];
 
@@ -80,7 +80,7 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
         if (server == ServerContainers.Zookeeper)
         {
             var unknownRole = new RolloutPod(pod.Name(), Workload: 0, IsReady: true, IsMaster: true);
-            return await pods.WithRolesAsync([unknownRole], cancellationToken) is [{ IsMaster: false }];
+            return await pods.WithRolesAsync([unknownRole], [pod], cancellationToken) is [{ IsMaster: false }];
         }
 
         var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
@@ -88,13 +88,10 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
     }
 
     /// <returns>Null if a StatefulSet or a pod is missing.</returns>
-    private async Task<MovablePods?> ObserveServersAsync(
-        IKubeClient client, NodeList nodes, CancellationToken cancellationToken)
+    private MovablePods? GroupServers(RolloutObservation rollout, NodeList nodes)
     {
-        var sets = (await client.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken))
-            .ToDictionary(set => set.Name());
-        var existing = (await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
-            .ToDictionary(pod => pod.Name());
+        var sets = rollout.AllSets.ToDictionary(set => set.Name());
+        var existing = rollout.AllPods.ToDictionary(pod => pod.Name());
         var groups = new List<ImmutableArray<V1Pod>>();
         var outdated = new List<string>();
         foreach (var workload in inputs.Spec.Workloads)
@@ -115,12 +112,11 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
     }
 
     /// <returns>Null unless the Deployment has exactly its number of pods, besides the pods that stop.</returns>
-    private async Task<MovablePods?> ObserveProxiesAsync(
-        IKubeClient client, NodeList nodes, CancellationToken cancellationToken)
+    private async Task<MovablePods?> GroupProxiesAsync(
+        IKubeClient client, RolloutObservation rollout, NodeList nodes, CancellationToken cancellationToken)
     {
         var deployments = await client.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
-        var proxies = (await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
-            .Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToImmutableArray();
+        var proxies = rollout.AllPods.Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToImmutableArray();
         var isComplete = deployments.Count == 1 && deployments[0].Spec?.Replicas == proxies.Length;
         return isComplete ? new MovablePods(nodes, [proxies], AreShards: false) : null;
     }

@@ -27,8 +27,12 @@ internal sealed class MoveWork(
     {
         var finder = new MoveFinder(environment, change.Inputs, pods);
         var tried = new HashSet<string>();
-        while (await finder.FindAsync(limit: 1, tried, cancellationToken) is [var found, ..])
+        while (true)
         {
+            var observed = await pods.ObserveAsync(cancellationToken);
+            if (await finder.FindAsync(observed, limit: 1, tried, cancellationToken) is not [var found, ..])
+                return;
+
             tried.Add(found.Pod.Name());
             log.Progress(change.Urn, $"moving {found.Move}");
             if (await RestartAsync(found, cancellationToken) is not { } replacement)

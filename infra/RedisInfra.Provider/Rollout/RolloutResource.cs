@@ -24,12 +24,13 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         DiffRequest request, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken)
     {
         var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
-        var outdated = await pods.DriftedAsync(cancellationToken);
-        var generations = await pods.GenerationsAsync(cancellationToken);
-        var moves = await new MoveFinder(environment, inputs, pods).FindAsync(limit: 1, pinned: [], cancellationToken);
-        var setsDiffer = generations.Count < inputs.Workloads.Length
-            || ChangedSets(generations, request.OldOutputs).Any();
-        return outdated.Length > 0 || setsDiffer || moves.Count > 0;
+        var observed = await pods.ObserveAsync(cancellationToken);
+        var setsDiffer = observed.MissingSets.Count > 0 || ChangedSets(observed.Generations, request.OldOutputs).Any();
+        if (setsDiffer || observed.Drifted.Length > 0)
+            return true;
+
+        var finder = new MoveFinder(environment, inputs, pods);
+        return await finder.FindAsync(observed, limit: 1, pinned: [], cancellationToken) is [_, ..];
     }
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
@@ -39,28 +40,29 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             async deadline =>
             {
                 var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
-                if (await pods.OrphansAsync(deadline) is [_, ..] orphans)
+                var observed = await pods.ObserveAsync(deadline);
+                if (observed.Orphans is [_, ..] orphans)
                 {
                     await log.InfoAsync(change.Urn, EffectKind.Restart,
                         $"a deleted StatefulSet is created again, and adopts {Amounts.List(orphans)}; "
                         + "each pod restarts unless it has the declared template");
                 }
 
-                var outdated = await pods.PredictRestartsAsync(deadline);
-                await PreviewMovesAsync(change, pods, outdated.Select(pod => pod.Name), deadline);
+                await PreviewMovesAsync(change, pods, observed, deadline);
+                var outdated = observed.PredictedRestarts;
                 if (outdated.Length == 0)
                     return;
                 if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
                 {
                     var where = Where(change.Inputs);
-                    if (await pods.HasNewTemplateAsync(deadline) && !await pods.IsAnyCrashingAsync(deadline))
+                    if (observed.HasNewTemplate && !observed.IsAnyCrashing)
                         throw new DiagnosticException(absent.Refusal(where, RolloutWork.NeedsAllPods));
                     await log.WarnAsync(change.Urn, absent.Warning(where, Postponed).ToString());
                     return;
                 }
 
                 var rounds = RolloutPlan.Rounds(
-                    await pods.WithRolesAsync(outdated, deadline), change.Inputs.Spec.MaxUnavailable);
+                    await pods.WithRolesAsync(outdated, observed.AllPods, deadline), change.Inputs.Spec.MaxUnavailable);
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
@@ -75,8 +77,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
+        var observed = await pods.ObserveAsync(either.Token);
         // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
-        if (await pods.MissingSetsAsync(either.Token) is [_, ..] missing)
+        if (observed.MissingSets is [_, ..] missing)
         {
             throw new DiagnosticException(RolloutErrors.StatefulSetMissing.At(
                 $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}"));
@@ -86,7 +89,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         var inputs = change.Inputs;
         if (await FindAbsentAsync(inputs, either.Token) is [_, ..] absent)
         {
-            if (await pods.OutdatedAsync(either.Token) is [_, ..])
+            if (observed.Outdated is [_, ..])
                 await log.WarnAsync(change.Urn, absent.Warning(Where(inputs), Postponed).ToString());
             // A new deployment can only be formed with all its pods.
             await AwaitChangedSetsAsync(change, pods, change.IsNew ? [] : absent, either.Token);
@@ -107,9 +110,13 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         Change<Inputs<RolloutSpec>> change, RolloutPods pods, IReadOnlyList<AbsentPod> absent,
         CancellationToken cancellationToken)
     {
-        var generations = await pods.GenerationsAsync(cancellationToken);
-        var changed = ChangedSets(generations, change.OldOutputs).ToList();
-        await pods.RetryCrashedAsync(changed, absent, cancellationToken);
+        var observed = await pods.ObserveAsync(cancellationToken);
+        var changed = ChangedSets(observed.Generations, change.OldOutputs).ToList();
+        // The kubelet could wait five minutes before it starts a crashed server again.
+        var crashed = observed.FindRepairable(changed).ExceptBy(absent.Select(pod => pod.Name), pod => pod.Name);
+        if (crashed.Any())
+            await pods.TryDeleteAsync(crashed, cancellationToken);
+
         var names = changed.Except(absent.Select(pod => pod.StatefulSet ?? ""));
         var timeout = change.TimeoutOr(RolloutWork.PodTimeout);
         try
@@ -122,19 +129,20 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 RolloutErrors.PodNotReady.At(change.Inputs.Spec.Deployment, $"{failure.Message}\n"));
         }
 
-        change.Outputs[AwaitedOutput] = PropertyValues.Texts(generations.Values);
+        change.Outputs[AwaitedOutput] = PropertyValues.Texts(observed.Generations.Values);
     }
 
     private static IEnumerable<string> ChangedSets(Dictionary<string, string> generations, PropertyBag oldOutputs) =>
         generations.ExceptBy(oldOutputs.Read<string[]>(AwaitedOutput) ?? [], set => set.Value).Select(set => set.Key);
 
-    /// <param name="restarting">The pods that restart anyway, so that the scheduler places them again.</param>
     private async Task PreviewMovesAsync(
-        Change<Inputs<RolloutSpec>> change, RolloutPods pods, IEnumerable<string> restarting,
+        Change<Inputs<RolloutSpec>> change, RolloutPods pods, RolloutObservation observed,
         CancellationToken cancellationToken)
     {
         var finder = new MoveFinder(environment, change.Inputs, pods);
-        var moves = await finder.FindAsync(limit: int.MaxValue, pinned: [], cancellationToken);
+        var moves = await finder.FindAsync(observed, limit: int.MaxValue, pinned: [], cancellationToken);
+        // The scheduler places these pods again anyway.
+        var restarting = observed.PredictedRestarts.Select(pod => pod.Name);
         var named = moves.ExceptBy(restarting, found => found.Move.Pod.Name).Select(found => $"{found.Move}").ToList();
         if (named.Count > 0)
         {

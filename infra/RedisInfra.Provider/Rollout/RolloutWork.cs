@@ -59,18 +59,19 @@ internal sealed class RolloutWork(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
-        _broken = await pods.BrokenAsync(cancellationToken);
+        _broken = (await pods.ObserveAsync(cancellationToken)).Broken;
         var nextDeletion = new Wait(
             "a pod that can be deleted safely", s_copyTimeout, s_pollInterval, environment.Time);
         var maxAtOnce = 0;
         Diagnostic? refusal = null;
-        while (await pods.OutdatedAsync(cancellationToken) is [_, ..] left)
+        while (await pods.ObserveAsync(cancellationToken) is { Outdated: [_, ..] left } observed)
         {
             _left = left;
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
             var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(left, _kept), limit);
-            var round = RolloutPlan.NextRound(await pods.WithRolesAsync(candidates, cancellationToken), limit);
+            var withRoles = await pods.WithRolesAsync(candidates, observed.AllPods, cancellationToken);
+            var round = RolloutPlan.NextRound(withRoles, limit);
             var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
             Action<string> report = text => log.Progress(change.Urn, $"{count}: {text}");
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
@@ -134,8 +135,8 @@ internal sealed class RolloutWork(
         while (_broken.Count > 0 && await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var outdated = await pods.OutdatedAsync(cancellationToken);
-            foreach (var pod in outdated.Where(IsBroken))
+            var observed = await pods.ObserveAsync(cancellationToken);
+            foreach (var pod in observed.Outdated.Where(IsBroken))
             {
                 if (await pods.TryDeleteAsync([pod], cancellationToken) is not [{ Refusal: { } refusal }])
                     _done.Enqueue(pod.Name);
@@ -155,7 +156,7 @@ internal sealed class RolloutWork(
     {
         foreach (var step in RolloutPlan.Steps(round))
         {
-            if (_deleted.Count > 0 && !await pods.AreOtherShardsReadyAsync(_deleted.Keys, cancellationToken))
+            if (_deleted.Count > 0 && !(await pods.ObserveAsync(cancellationToken)).AreOtherShardsReady(_deleted.Keys))
                 break;
             var tried = await pods.TryDeleteAsync(step, cancellationToken);
             foreach (var (name, old, _) in tried.Where(pod => pod.Refusal is null))

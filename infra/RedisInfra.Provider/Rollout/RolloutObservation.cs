@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>The StatefulSets and pods that a Rollout's selector matches, and what follows from them.</summary>
+/// <param name="Now">The time of the observation, on the clock of the Kubernetes cluster.</param>
+internal sealed record RolloutObservation(
+    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
+    RevertedPods Reverted, DateTimeOffset Now)
+{
+    private readonly Dictionary<string, string> _digests = Inputs.Digests;
+
+    /// <summary>The declared StatefulSets that exist, in their order.</summary>
+    public IReadOnlyList<V1StatefulSet> Sets { get; } =
+        [.. Inputs.Workloads.Join(AllSets, name => name, set => set.Name(), (_, set) => set)];
+
+    /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
+    public IEnumerable<V1Pod> Pods => AllPods.IntersectBy(Sets.SelectMany(set => set.PodNames()), pod => pod.Name());
+
+    public IReadOnlyList<string> MissingSets { get; } = [.. Inputs.Workloads.Except(AllSets.Select(set => set.Name()))];
+
+    /// <summary>The names of the pods that have outlived their declared StatefulSet.</summary>
+    public IReadOnlyList<string> Orphans =>
+        [.. AllPods.Where(pod => !pod.IsTerminating() && MissingSets.Any(pod.IsNamedAfter)).Select(pod => pod.Name())];
+
+    /// <summary>The names of the pods that aren't ready, or may only be ready between two crashes.</summary>
+    public IReadOnlyList<string> Broken =>
+        [.. Pods.Where(pod => !PodDiagnosis.IsReady(pod) || IsCrashing(pod)).Select(pod => pod.Name())];
+
+    public bool IsAnyCrashing => Pods.Any(IsCrashing);
+
+    /// <summary>Whether a StatefulSet doesn't have its declared template yet.</summary>
+    public bool HasNewTemplate => Sets.Any(set => _digests[set.Name()] != set.GetAnnotation(TemplateAnnotation.Key));
+
+    /// <summary>For the name of each StatefulSet, a string that changes with its spec.</summary>
+    public Dictionary<string, string> Generations =>
+        Sets.ToDictionary(set => set.Name(), set => $"{set.Uid()}/{set.Generation()}");
+
+    /// <summary>
+    /// The pods that have another template than their StatefulSet, in the order of their workloads. A pod that hasn't
+    /// taken on an edit by hand is left out, because the DataCheck hasn't checked its restart.
+    /// </summary>
+    public ImmutableArray<RolloutPod> Outdated =>
+        Find((pod, set) => StuckPods.IsOutdated(pod, set) && Reverted.Restarts(pod.Uid()) is not false);
+
+    /// <summary>The pods that are outdated, or will be when an edit by hand is reverted.</summary>
+    public ImmutableArray<RolloutPod> Drifted =>
+        Find((pod, set) => Reverted.Restarts(pod.Uid()) ?? StuckPods.IsOutdated(pod, set));
+
+    /// <summary>The pods that are outdated once the declared templates are applied.</summary>
+    public ImmutableArray<RolloutPod> PredictedRestarts => Find((pod, set) => Reverted.Restarts(pod.Uid())
+        ?? RestartRule.Restarts(pod, _digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set));
+
+    /// <summary>
+    /// The pods whose servers have crashed on their volumes, if a change such as a larger volume may have removed the
+    /// cause.
+    /// </summary>
+    public ImmutableArray<RolloutPod> FindRepairable(IReadOnlyCollection<string> changedSets)
+    {
+        return Find((pod, set) => HasCrashed(pod) && IsChanged(pod, set));
+
+        bool IsChanged(V1Pod pod, V1StatefulSet set) =>
+            changedSets.Contains(set.Name()) || StuckPods.IsOutdated(pod, set);
+
+        static bool HasCrashed(V1Pod pod) => !PodDiagnosis.IsEphemeral(pod)
+            && !PodDiagnosis.IsRunning(pod, pod.ServerContainer())
+            && PodDiagnosis.Diagnose(pod, events: []).Any(reason => reason.Kind == ReasonKind.CrashLoop);
+    }
+
+    /// <summary>Whether the StatefulSets in which no pod was deleted are still ready.</summary>
+    public bool AreOtherShardsReady(IEnumerable<string> deleted)
+    {
+        var ready = AllPods.Where(PodDiagnosis.IsReady).Select(pod => pod.Name()).ToHashSet();
+        var otherShards = Sets.Select(set => set.PodNames()).Where(names => !names.Intersect(deleted).Any());
+        return otherShards.All(ready.IsSupersetOf);
+    }
+
+    private bool IsCrashing(V1Pod pod) => PodDiagnosis.IsCrashing(pod, Now);
+
+    private ImmutableArray<RolloutPod> Find(Func<V1Pod, V1StatefulSet, bool> restarts)
+    {
+        var pods = AllPods.ToLookup(StuckPods.SetOf);
+        var found = new List<RolloutPod>();
+        foreach (var (index, set) in Sets.Index())
+        {
+            foreach (var pod in pods[set.Name()].Where(pod => restarts(pod, set)))
+                found.Add(new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false));
+        }
+
+        return RolloutPlan.Order(found);
+    }
+}
