@@ -53,16 +53,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             old is null ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
-                var review = await RestartReview.OpenAsync(environment, declared, deadline);
+                var client = await environment.OpenKubernetes(declared.Kubernetes, deadline);
+                var objects = await ServerObjects.ReadAsync(client, declared.Spec, deadline);
+                var review = new RestartReview(environment, declared, client);
                 if (review.Folders is { } folders)
                 {
-                    var observation = await folders.ObserveAsync(deadline);
+                    var observation = await folders.ObserveAsync(objects, deadline);
                     mayHaveVolumes |= observation.Current is not null || observation.Uninspected.Count > 0;
                     hasFolderWork = await CheckFoldersAsync(urn, folders, observation, failures, deadline);
                 }
 
-                var found = await review.ObserveAsync(old, deadline);
-                return found with { Risks = [.. found.Risks, .. await review.Stop.FindRisksAsync(deadline)] };
+                var found = await review.ObserveAsync(objects, old, deadline);
+                return found with { Risks = [.. found.Risks, .. await review.Stop.FindRisksAsync(objects, deadline)] };
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "the data", why),
             cancellationToken);
@@ -118,8 +120,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var phase = StopPhases.Between(change.OldOutputs, change.Inputs.Bag);
         var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase };
         var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
-        var review = await RestartReview.OpenAsync(environment, declared, either.Token);
-        var restart = await review.ObserveAsync(old, either.Token);
+        var client = await environment.OpenKubernetes(declared.Kubernetes, either.Token);
+        var review = new RestartReview(environment, declared, client);
+        var restart = await review.ObserveAsync(await ReadAfreshAsync(), old, either.Token);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
         {
@@ -128,18 +131,21 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         }
 
         if (review.Folders is { } folders)
-            await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
+            await AssignFoldersAsync(change.Urn, folders, await ReadAfreshAsync(), restart, either.Token);
         await review.PrepareAsync(restart, either.Token);
 
         // Check the data again, because the test pod and the AOF rewrites can take minutes. For a Deployment
         // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
-            Refuse((await review.ObserveDataAsync(old, either.Token)).Risks);
-        Refuse(await review.Stop.FindRisksAsync(either.Token));
+            Refuse((await review.ObserveDataAsync(await ReadAfreshAsync(), old, either.Token)).Risks);
+        if (phase != StopPhase.Running)
+            Refuse(await review.Stop.FindRisksAsync(await ReadAfreshAsync(), either.Token));
 
         // A later update of the stopped deployment must not annotate a PVC that has replaced a lost one.
         if (phase == StopPhase.Stopped && !change.OldOutputs.IsStopped())
             await review.Stop.AnnotatePvcsAsync(either.Token);
+
+        Task<ServerObjects> ReadAfreshAsync() => ServerObjects.ReadAsync(client, declared.Spec, either.Token);
 
         void Refuse(IEnumerable<Risk> risks)
         {
@@ -197,9 +203,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     }
 
     private async Task AssignFoldersAsync(
-        Urn urn, FolderReview folders, Restart restart, CancellationToken cancellationToken)
+        Urn urn, FolderReview folders, ServerObjects objects, Restart restart, CancellationToken cancellationToken)
     {
-        var observation = await folders.ObserveAsync(cancellationToken);
+        var observation = await folders.ObserveAsync(objects, cancellationToken);
         Action<string> report = text => log.Progress(urn, $"existing volumes: {text}");
         var plan = await folders.PlanAsync(observation, report, cancellationToken);
         if (plan.Refusals.Count > 0)

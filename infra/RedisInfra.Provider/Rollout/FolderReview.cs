@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
@@ -36,11 +37,10 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
         current is null || ToJson(current) != ToJson(next);
 
     /// <summary>Queries the agents that haven't accepted their folders yet. Creates nothing.</summary>
-    public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
+    public async Task<FolderObservation> ObserveAsync(ServerObjects objects, CancellationToken cancellationToken)
     {
         var current = await ReadAssignmentAsync(cancellationToken);
-        var allPods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        var existing = allPods.Where(pod => !pod.IsTerminating() && MemberOf(pod) is not null).ToList();
+        var existing = objects.Pods.Where(pod => !pod.IsTerminating() && MemberOf(pod) is not null).ToList();
         // A ready pod has accepted its folders. It is only queried if the assignment is missing, to learn which
         // installation its folders belong to.
         var asked = existing.Where(pod => current is null || !PodDiagnosis.IsReady(pod));
@@ -53,8 +53,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
         {
             // Skip existing members: their agents guard their own folders, and so a dead node doesn't block the update
             // here.
-            var membersOfWorkloads = await ListMembersOfWorkloadsAsync(cancellationToken);
-            unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(membersOfWorkloads);
+            unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(MembersOf(objects.Workloads));
         }
 
         var volumes = await Concurrently.SelectAsync(
@@ -130,7 +129,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
         ? inputs.Spec.Members.FirstOrDefault()
         : inputs.Spec.Members.FirstOrDefault(member => member == pod.Name());
 
-    private async Task<IEnumerable<string>> ListMembersOfWorkloadsAsync(CancellationToken cancellationToken)
+    private IEnumerable<string> MembersOf(IEnumerable<JsonObject> workloads)
     {
         // The workloads of a stopped deployment have no pods, but its members haven't left.
         if (inputs.Phase != StopPhase.Running)
@@ -138,12 +137,11 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
 
         if (inputs.Spec.Kind == "Deployment")
         {
-            var deployments = await client.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
+            var deployments = workloads.Select(workload => workload.As<V1Deployment>());
             return deployments.Where(workload => workload.Spec?.Replicas != 0).Select(workload => workload.Name());
         }
 
-        var sets = await client.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken);
-        return sets.SelectMany(set => set.PodNames());
+        return workloads.SelectMany(workload => workload.As<V1StatefulSet>().PodNames());
     }
 
     /// <summary>The PVCs of a member that have a volume already, by the name under which its pod mounts them.</summary>

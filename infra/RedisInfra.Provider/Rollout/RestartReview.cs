@@ -27,14 +27,11 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     /// <summary>The review of a stop or a start.</summary>
     public StopReview Stop => new(environment, inputs, client);
 
-    public static async Task<RestartReview> OpenAsync(
-        ProviderEnvironment environment, DeclaredChange inputs, CancellationToken cancellationToken) => new(
-        environment, inputs, await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
-
     /// <summary>Finds the pods that restart, and the risks of restarting them. Creates nothing.</summary>
-    public async Task<Restart> ObserveAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    public async Task<Restart> ObserveAsync(
+        ServerObjects objects, DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var restart = await ObserveDataAsync(old, cancellationToken);
+        var restart = await ObserveDataAsync(objects, old, cancellationToken);
         var restarting = restart.Pods;
         if (restarting.Count == 0)
             return restart;
@@ -54,21 +51,20 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     }
 
     /// <summary>The part of <see cref="ObserveAsync"/> that is about the servers' data and volumes.</summary>
-    public async Task<Restart> ObserveDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    public async Task<Restart> ObserveDataAsync(
+        ServerObjects objects, DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var allPods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        var workloads = await client.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
-        var restarting = allPods.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
+        var restarting = objects.Pods.Where(pod => Restarts(pod, objects.WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
-            return new(inputs, old, []) { OtherPods = allPods };
+            return new(inputs, old, []) { OtherPods = objects.Pods };
 
         var last = (old ?? inputs).Pod;
-        var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
+        var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, objects.WorkloadOf(pod)))
             .ToList();
-        var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
+        var servers = await Concurrently.SelectAsync(objects.Pods, QueryAsync);
         var now = environment.Time.GetUtcNow() + client.ClockOffset;
         var mayBeRepair = restarting.Any(pod => PodDiagnosis.IsCrashing(pod, now));
-        var beginsRestart = workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted);
+        var beginsRestart = objects.Workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted);
         if (beginsRestart && !mayBeRepair)
         {
             // The servers were asked first, because a stalled tunnel shows a dead node before Kubernetes reports it.
@@ -83,20 +79,18 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         var volumeRisks = await VolumeFaults.FindRisksAsync(client, inputs.Subject, restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
-            OtherPods = [.. allPods.Except(restarting)],
+            OtherPods = [.. objects.Pods.Except(restarting)],
             Servers = servers,
             Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
         };
-
-        JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => pod.IsNamedAfter(workload.Name()));
 
         bool IsReverted(V1Pod pod) => moving.Contains(pod) || environment.RevertedPods.Restarts(pod.Uid()) is true;
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
-            var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
+            var durability = DurabilityAnnotation.Parse(Annotation(objects.WorkloadOf(pod), DurabilityAnnotation.Key));
             var expectsVolume = inputs.Servers.IsOnVolume && (durability is null or Durability.Volume);
             var leavesFilesBehind = data.IsEphemeral ? expectsVolume : moving.Contains(pod);
             if (leavesFilesBehind)

@@ -37,18 +37,17 @@ internal sealed class StopReview(ProviderEnvironment environment, DeclaredChange
         });
     }
 
-    public async Task<IReadOnlyList<Risk>> FindRisksAsync(CancellationToken cancellationToken) => inputs.Phase switch
-    {
-        StopPhase.Stopped => await ReviewStopAsync(cancellationToken),
-        StopPhase.Starting => await ReviewStartAsync(cancellationToken),
-        _ => [],
-    };
+    public async Task<IReadOnlyList<Risk>> FindRisksAsync(ServerObjects objects, CancellationToken cancellationToken) =>
+        inputs.Phase switch
+        {
+            StopPhase.Stopped => await ReviewStopAsync(objects, cancellationToken),
+            StopPhase.Starting => await ReviewStartAsync(cancellationToken),
+            _ => [],
+        };
 
-    private async Task<IReadOnlyList<Risk>> ReviewStopAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Risk>> ReviewStopAsync(ServerObjects objects, CancellationToken cancellationToken)
     {
-        var existing = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        var stopping = existing.Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToList();
-        var workloads = await client.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
+        var stopping = objects.Pods.Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToList();
         var servers = await Concurrently.SelectAsync(stopping, ReadAsync);
         List<Risk> risks =
         [
@@ -58,7 +57,7 @@ internal sealed class StopReview(ProviderEnvironment environment, DeclaredChange
         if (inputs.Spec.Kind != V1StatefulSet.KubeKind)
             return risks;
 
-        var sets = workloads.Select(workload => workload.As<V1StatefulSet>());
+        var sets = objects.Workloads.Select(workload => workload.As<V1StatefulSet>());
         var deleting = sets.Where(set => set.Spec?.PersistentVolumeClaimRetentionPolicy?.WhenScaled == "Delete");
         if (deleting.Select(set => set.Name()).ToList() is [_, ..] names)
             risks.Add(StopRisks.OfDeletingSets(names));
@@ -67,7 +66,7 @@ internal sealed class StopReview(ProviderEnvironment environment, DeclaredChange
         async Task<PodData> ReadAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
-            var workload = workloads.FirstOrDefault(found => pod.IsNamedAfter(found.Name()));
+            var workload = objects.WorkloadOf(pod);
             // The storage can't change together with a stop, so the declared template is also the last one.
             var leavesFilesBehind = TemplateEdits.MovesFiles(pod, inputs.Pod, last: inputs.Pod, workload);
             return leavesFilesBehind ? data.WithFilesLeftBehind() : data;

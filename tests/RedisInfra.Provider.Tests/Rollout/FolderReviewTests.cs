@@ -139,9 +139,10 @@ public sealed class FolderReviewTests
         };
         var inputs = new DeclaredChange(spec, kubernetes, pod);
         _cluster.Agent = Describe;
+        var objects = await ServerObjects.ReadAsync(_cluster.Open(), inputs.Spec, default);
         var review = new FolderReview(_cluster.Environment(), inputs, _cluster.Open());
 
-        var observation = await review.ObserveAsync(default);
+        var observation = await review.ObserveAsync(objects, default);
         var plan = await review.PlanAsync(observation, _ => { }, default);
         if (plan.Refusals.Count == 0)
             await review.SaveAsync(observation, plan.Assignment, default);

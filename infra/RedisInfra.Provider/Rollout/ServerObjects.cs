@@ -1,0 +1,19 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>The pods and the workloads of a DataCheck's servers, as they were observed.</summary>
+internal sealed record ServerObjects(IReadOnlyList<V1Pod> Pods, IReadOnlyList<JsonObject> Workloads)
+{
+    public static async Task<ServerObjects> ReadAsync(
+        IKubeClient client, DataCheckSpec spec, CancellationToken cancellationToken) => new(
+        await client.ListAsync<V1Pod>(spec.Pods, cancellationToken),
+        await client.ListAsync("apps/v1", spec.Kind, spec.Pods, cancellationToken));
+
+    /// <summary>Null if the pod's workload was deleted.</summary>
+    public JsonObject? WorkloadOf(V1Pod pod) => Workloads.FirstOrDefault(workload => pod.IsNamedAfter(workload.Name()));
+}
