@@ -211,7 +211,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 return null;
 
             // Other resources refuse to change the data of stopped servers, so only a consent or a key is new.
-            if (await StoppedBackups.AreStoppedAsync(client, declared, inputs.Spec.Pods, cancellationToken))
+            if (await StoppedBackups.AreStoppedAsync(client, declared, pods, cancellationToken))
                 return null;
             var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
             var now = environment.Time.GetUtcNow() + client.ClockOffset;

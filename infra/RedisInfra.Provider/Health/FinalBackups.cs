@@ -112,7 +112,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         var pods = await client.ListAsync<V1Pod>(backup.Pods, cancellationToken);
         var running = pods.Where(pod => pod.IsServerRunning()).ToList();
         // The Job would wait for the servers for minutes.
-        if (await StoppedBackups.AreStoppedAsync(client, job, backup.Pods, cancellationToken))
+        if (await StoppedBackups.AreStoppedAsync(client, job, pods, cancellationToken))
             throw new DiagnosticException(StopErrors.Stopped.At(backup.Name));
         if (running.Count == 0)
             throw new IOException("none of the servers is running");

@@ -49,7 +49,8 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                 declared => GetAsync(declared.Kind, declared.Name, declared.Namespace, cancellationToken)));
 
         Pods = [.. All<V1Pod>().Where(pod => !pod.HasEnded())];
-        var roster = new PodRoster(declaration, [.. Pods.Select(ObservedModels.FromPod)]);
+        var observedPods = Pods.Select(ObservedModels.FromPod).ToImmutableArray();
+        var roster = new PodRoster(declaration, observedPods);
         var secrets = MountedSecrets(declaration, roster);
         var restores = declaration.Restores ?? [];
         var nodes = roster.All.Select(pod => pod.Node).OfType<string>().Distinct().ToList();
@@ -66,7 +67,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
         return observation with
         {
             Objects = [.. Objects(declaration, secrets)],
-            Pods = [.. Pods.Select(pod => WithVolumeFaults(pod, pvcs, observation))],
+            Pods = [.. Pods.Zip(observedPods, (pod, observed) => WithVolumeFaults(pod, observed, pvcs, observation))],
             Nodes = [.. nodes.Where(name => observation.Knows(Kinds.Node, name)).Select(NodeNamed)],
             Endpoints =
             [
@@ -184,9 +185,8 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
     private IEnumerable<string> VolumesOf(IEnumerable<string> pvcs) =>
         pvcs.Select(name => Find<V1PersistentVolumeClaim>(name)?.Spec?.VolumeName).OfType<string>();
 
-    private ObservedPod WithVolumeFaults(V1Pod pod, List<string> ownPvcs, Observation observation)
+    private ObservedPod WithVolumeFaults(V1Pod pod, ObservedPod observed, List<string> ownPvcs, Observation observation)
     {
-        var observed = ObservedModels.FromPod(pod);
         var known = MountedVolumes.PvcNames(pod).Intersect(ownPvcs).Where(name => observation.Knows(Kinds.Pvc, name));
         return observed with { VolumeFaults = [.. known.Select(FindFault).OfType<VolumeFault>()] };
 

@@ -65,8 +65,8 @@ internal sealed class PodConnector(IKubeClient client, string? @namespace = null
     /// <summary>Asks each time, because a replaced pod has another IP.</summary>
     public async ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken)
     {
-        var pods = await client.ListAsync<V1Pod>(@namespace, null, cancellationToken);
-        var ip = pods.FirstOrDefault(pod => pod.Name() == member.Name)?.Status?.PodIP;
+        var pod = await client.GetAsync<V1Pod>(@namespace, member.Name, cancellationToken);
+        var ip = pod?.Status?.PodIP;
         return string.IsNullOrEmpty(ip) ? null : ip;
     }
 }

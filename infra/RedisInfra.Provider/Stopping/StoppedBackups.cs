@@ -1,7 +1,6 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Stopping;
 
@@ -12,11 +11,11 @@ internal static class StoppedBackups
     /// Whether the Job's CronJob is suspended and its servers have no pods. The declaration can't tell, because servers
     /// still run at the beginning of a stop, and don't run yet at the beginning of a start.
     /// </summary>
-    /// <param name="pods">The label selector of the servers.</param>
+    /// <param name="pods">The pods of the servers.</param>
     public static async Task<bool> AreStoppedAsync(
-        IKubeClient client, BackupJob job, string pods, CancellationToken cancellationToken)
+        IKubeClient client, BackupJob job, IReadOnlyList<V1Pod> pods, CancellationToken cancellationToken)
     {
         var cronJob = await client.GetAsync<V1CronJob>(job.Namespace, job.Name, cancellationToken);
-        return cronJob?.Spec?.Suspend is true && await client.ListAsync<V1Pod>(pods, cancellationToken) is [];
+        return cronJob?.Spec?.Suspend is true && pods.Count == 0;
     }
 }

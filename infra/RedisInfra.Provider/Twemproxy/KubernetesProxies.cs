@@ -68,8 +68,7 @@ internal sealed class KubernetesProxies(IKubeClient client, string selector, str
             var why = await FollowShardsAsync(proxy, isClosed: true, cancellationToken);
             if (why is null)
                 return null;
-            var proxies = await client.ListAsync<V1Pod>(selector, cancellationToken);
-            var pod = proxies.FirstOrDefault(current => current.Name() == proxy.Name());
+            var pod = await client.GetAsync<V1Pod>(null, proxy.Name(), cancellationToken);
             if (pod is null || pod.HasEnded())
                 return null;
             if (!await wait.TryPauseAsync(cancellationToken))

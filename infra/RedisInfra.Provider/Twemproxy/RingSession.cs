@@ -51,11 +51,6 @@ internal sealed class RingSession : IAsyncDisposable
 
     public RingReviewer CreateReviewer(string where, RingView view) => new(_connections, where, view);
 
-    /// <summary>The servers whose pods exist.</summary>
-    public async Task<List<RingServer>> ExistingAsync(
-        IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
-        [.. servers.DistinctBy(server => server.Name).Where(await ExistsAsync(cancellationToken))];
-
     /// <summary>Tells whether a server has a pod.</summary>
     public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)
     {

@@ -20,16 +20,20 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     public async Task<RingView?> ObserveAsync(
         RingSession session, RingInputs inputs, RingInputs? old, CancellationToken cancellationToken)
     {
-        var known = await session.ExistingAsync(inputs.Spec.Shards.Concat(old?.Spec.Shards ?? []), cancellationToken);
-        return known.Count == 0 ? null : await session.Serving.LookAsync(
-            known, old?.Spec.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
+        var exists = await session.ExistsAsync(cancellationToken);
+        var shards = inputs.Spec.Shards.Concat(old?.Spec.Shards ?? []).DistinctBy(server => server.Name);
+        var known = shards.Where(exists).ToList();
+        if (known.Count == 0)
+            return null;
+        return await session.Serving.LookAsync(known, old?.Spec.Ring, cancellationToken, exists);
     }
 
     /// <summary>The shards that aren't asked, because they have no pod.</summary>
     public static async Task<List<(string Name, string Why)>> FindMissingAsync(
         RingSession session, RingInputs inputs, CancellationToken cancellationToken)
     {
-        var missing = inputs.Spec.Shards.Except(await session.ExistingAsync(inputs.Spec.Shards, cancellationToken));
+        var exists = await session.ExistsAsync(cancellationToken);
+        var missing = inputs.Spec.Shards.Where(server => !exists(server));
         return [.. missing.Select(server => (server.Name, "there is no such pod"))];
     }
 
