@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Placement;
 
 /// <summary>
 /// Keeps the agents of a Redis Cluster from spreading its masters, from the first change of one of its resources until
-/// the update has ended. Nothing waits for a hold, because each step of an update also copes with a failover.
+/// the update has ended. No step waits for a hold, because each step also copes with a failover.
 /// </summary>
 internal sealed class RoleHolds(ProviderEnvironment environment)
 {
@@ -25,10 +25,12 @@ internal sealed class RoleHolds(ProviderEnvironment environment)
     /// <param name="inputs">The inputs of a resource that is about to be created or updated.</param>
     public void Begin(PropertyBag inputs)
     {
-        if (!environment.HoldsRoles || KubernetesSettings.In(inputs) is not { Deployment: { } deployment } settings)
+        if (environment.BackgroundTasks is not { } tasks)
+            return;
+        if (KubernetesSettings.In(inputs) is not { Deployment: { } deployment } settings)
             return;
         if (_held.TryAdd((settings.Target, deployment), true))
-            _ = RenewAsync(settings, environment.EngineGone);
+            tasks.Add(RenewAsync(settings, environment.EngineGone));
     }
 
     private async Task RenewAsync(KubernetesSettings settings, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Shared;
@@ -12,8 +13,11 @@ internal sealed record ProviderEnvironment(
     TimeProvider Time,
     Func<KubernetesSettings, CancellationToken, Task<IKubeClient>> OpenKubernetes, CancellationToken EngineGone)
 {
-    /// <summary>Whether updates hold the roles of a cluster's members in the background; false in most tests.</summary>
-    public bool HoldsRoles { get; init; }
+    /// <summary>
+    /// The tasks that run until the engine has ended, and that the program then awaits. If this is null, as in most
+    /// tests, no such task starts.
+    /// </summary>
+    public ConcurrentBag<Task>? BackgroundTasks { get; init; }
 
     /// <summary>The file in which plans travel from a preview to an update.</summary>
     public PlanFile PlanFile { get; init; } = new();
@@ -35,7 +39,6 @@ internal sealed record ProviderEnvironment(
                 Variable(SavedPlan.SaveVariable) ?? DefaultPlanPath.Prepare(), Variable(SavedPlan.FollowVariable)),
             IgnoresFill = Variable(FillSwitch.Variable) is not null,
             AcceptsAnyVersion = Variable(ProviderRelease.AnyVersionVariable) is not null,
-            HoldsRoles = true,
         };
 
     public static async Task<IKubeClient> OpenSharedAsync(

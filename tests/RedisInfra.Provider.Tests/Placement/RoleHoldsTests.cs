@@ -25,7 +25,7 @@ public sealed class RoleHoldsTests
         time.Setup(clock => clock.CreateTimer(
                 It.IsAny<TimerCallback>(), It.IsAny<object?>(), It.IsAny<TimeSpan>(), It.IsAny<TimeSpan>()))
             .Returns<TimerCallback, object?, TimeSpan, TimeSpan>(CreateTimer);
-        _holds = new(_cluster.Environment(time.Object) with { HoldsRoles = true });
+        _holds = new(_cluster.Environment(time.Object) with { BackgroundTasks = [] });
     }
 
     [Fact]
