@@ -9,6 +9,7 @@ using static RedisInfra.Components.Tests.Harness.FakeStack;
 namespace RedisInfra.Components.Tests.Health;
 
 /// <summary>What a preview and an update do if the declaration is the same, and something else has changed.</summary>
+[Trait("Category", "Default")]
 public sealed class DriftStackTests
 {
     [Theory, Topologies]

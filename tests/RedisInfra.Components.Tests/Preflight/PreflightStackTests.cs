@@ -8,6 +8,7 @@ using static RedisInfra.Components.Tests.Harness.FakeStack;
 namespace RedisInfra.Components.Tests.Preflight;
 
 /// <summary>Declarations that don't fit the Kubernetes cluster, the state, or what is deployed.</summary>
+[Trait("Category", "Default")]
 public sealed class PreflightStackTests
 {
     [Fact]

@@ -8,6 +8,7 @@ using static RedisInfra.Components.Tests.Harness.FakeStack;
 namespace RedisInfra.Components.Tests.Rollout;
 
 /// <summary>Which restarts are refused, and which need consent.</summary>
+[Trait("Category", "Default")]
 public sealed class RestartStackTests
 {
     [Theory, Topologies]

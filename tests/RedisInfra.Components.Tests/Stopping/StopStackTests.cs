@@ -4,6 +4,7 @@ using static RedisInfra.Components.Tests.Harness.FakeStack;
 
 namespace RedisInfra.Components.Tests.Stopping;
 
+[Trait("Category", "Default")]
 public sealed class StopStackTests
 {
     private const string Stopped = "stopped: true";

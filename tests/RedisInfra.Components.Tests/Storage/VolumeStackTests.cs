@@ -7,6 +7,7 @@ using static RedisInfra.Components.Tests.Harness.FakeStack;
 namespace RedisInfra.Components.Tests.Storage;
 
 /// <summary>What keeps PVCs and their data through updates and deletions.</summary>
+[Trait("Category", "Default")]
 public sealed class VolumeStackTests
 {
     private const string DeletedPvcs = "storage: { claims: { size: 8Gi, retentionPolicy: Delete } }";
