@@ -15,7 +15,7 @@ import threading
 from labapi import Api
 
 MOVABLE = "lab-movable"
-CLASSES = ("lab", MOVABLE, "lab-fixed", "lab-disk")  # the API server doesn't let claims of lab-fixed grow
+CLASSES = ("lab", MOVABLE, "lab-disk")
 DRIVER = "redisinfra.io/lab"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"

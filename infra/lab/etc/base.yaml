@@ -44,12 +44,6 @@ provisioner: redisinfra.io/lab
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
 ---
-apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata: {name: lab-fixed}
-provisioner: redisinfra.io/lab
-reclaimPolicy: Delete
-volumeBindingMode: WaitForFirstConsumer
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

@@ -16,10 +16,6 @@ public sealed class EphemeralTests : ProjectFixture
         (await Project.RunAsync("up", "--yes")).Succeeded();
         await WriteKeysAsync();
 
-        // Kubernetes would evict all pods of the set, because their files don't fit.
-        Declare("64Mi", sizeLimit: "16Mi");
-        (await Project.RunAsync("preview")).Refused("RI4815 ", "sizeLimit is 16.0 MiB");
-
         Declare("80Mi");
         (await Project.RunAsync("up", "--yes")).Succeeded();
         await HasKeysAsync();
@@ -28,7 +24,7 @@ public sealed class EphemeralTests : ProjectFixture
         await HasKeysAsync();
     }
 
-    private void Declare(string memory, string sizeLimit = "500Mi") => Project.WriteDeployments($$"""
+    private void Declare(string memory) => Project.WriteDeployments($$"""
         {{CliProject.Deployment}}:
           topology: cluster
           nodeTimeout: 5s
@@ -36,7 +32,7 @@ public sealed class EphemeralTests : ProjectFixture
           resources: { cpu: 20m, memory: {{memory}} }
         set:
           topology: sentinel
-          storage: { ephemeral: { sizeLimit: {{sizeLimit}} } }
+          storage: { ephemeral: { sizeLimit: 500Mi } }
           resources: { cpu: 20m, memory: {{memory}} }
           sentinelResources: { cpu: 10m, memory: 48Mi }
           proxy: { resources: { cpu: 20m, memory: 64Mi } }

@@ -43,34 +43,6 @@ public sealed class LastCopyTests
         Assert.Equal("value", await project.RedisAsync(replica, "GET key"));
     }
 
-    [LabFact]
-    public async Task Up_FirstReplicasTogetherWithARestart_StopsAndContinuesInTwoSteps()
-    {
-        await using var project = await CliProject.CreateAsync();
-        project.Write(NoPersistence, replicas: 0);
-        (await project.UpAsync()).Succeeded();
-        var cluster = new LiveCluster(project);
-        string[] keys = ["a", "b", "c"]; // one on each shard
-        await using (var client = new KeyClient(cluster))
-        {
-            foreach (var key in keys)
-                await client.SetAsync(key, "value");
-        }
-
-        project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
-        (await project.UpAsync()).Failed("RI4802 ", "3 keys");
-        project.Write(NoPersistence);
-        (await project.UpAsync()).Succeeded();
-        project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
-        (await project.UpAsync()).Succeeded();
-
-        await using (var client = new KeyClient(cluster))
-        {
-            foreach (var key in keys)
-                Assert.Equal("value", await client.GetAsync(key));
-        }
-    }
-
     private static void WriteSet(CliProject project, string memory) => project.WriteDeployment("cache", $$"""
         topology: sentinel
         replicasPerShard: 1

@@ -3,7 +3,6 @@ namespace Kubernetes.Tests.Changes;
 /// <summary>The servers and the data that the tests of changes use.</summary>
 internal static class Servers
 {
-    public const string OldImage = $"image: {Lab.OldRedisImage}";
     public const string NoPersistence = "persistence: { appendOnly: off, snapshots: false }";
 
     /// <summary>A setting whose mistake only a starting server finds.</summary>
@@ -18,6 +17,6 @@ internal static class Servers
         """;
 
     /// <summary>Writes keys of 100 kB into one slot.</summary>
-    public static Task FillAsync(this CliProject project, string pod, int keys = 300) => project.RedisAsync(
+    public static Task FillAsync(this CliProject project, string pod, int keys) => project.RedisAsync(
         pod, $$"""-c EVAL "for i = 1, {{keys}} do redis.call('SET', '{a}' .. i, string.rep('x', 100000)) end" 1 {a}""");
 }

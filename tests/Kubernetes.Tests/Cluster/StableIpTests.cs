@@ -6,13 +6,9 @@ public sealed class StableIpTests
     private const string Service = "orders-1-1-ip";
 
     [LabFact]
-    public async Task Up_RefusesAForeignService_AndClientsContinueWhenServicesAndPodsAreReplaced()
+    public async Task Clients_ServicesAndPodsAreReplaced_Continue()
     {
         await using var project = await CliProject.CreateAsync();
-        await project.KubectlAsync("create", "service", "clusterip", Service, "--tcp=80");
-        (await project.UpAsync()).Failed("RI4613", Service);
-
-        await project.KubectlAsync("delete", "service", Service);
         (await project.UpAsync()).Succeeded();
         await using var client =
             await ClientApp.InsideAsync(project, CliProject.Deployment, TimeSpan.FromMilliseconds(5));

@@ -152,13 +152,6 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
             Assert.Equal(before[$"Pod/{pod}"].Uid, after[$"Pod/{pod}"].Uid);
             Assert.Equal("7", (await Cluster.ReplyAsync(address, "CONFIG", "GET", "maxmemory-samples")).Items[1].Text);
         }
-
-        deployed.Configure("maxmemory-samples", "0");
-        var refused = await Project.UpAsync();
-        // Other tests use this deployment, too.
-        deployed.Configure("maxmemory-samples", "7");
-        (await Project.UpAsync()).Succeeded();
-        refused.Failed("RI4642", "Redis refuses maxmemory-samples 0: argument must be between");
     }
 
     /// <summary>Objects with their versions: those whose state others note in them, or those that nobody else

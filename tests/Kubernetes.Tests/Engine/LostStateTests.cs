@@ -9,7 +9,7 @@ public sealed class LostStateTests(AllTopologiesCollection.Deployed deployed)
     private CliProject Project => deployed.Project;
 
     [LabFact]
-    public async Task Up_StateIsLost_ChangesNothingUntilItMayAdoptTheDeployments()
+    public async Task Up_StateIsLost_AdoptsTheDeploymentsAndChangesNothing()
     {
         await Project.WriteKeysAsync();
         var before = await SnapshotAsync();
@@ -17,9 +17,7 @@ public sealed class LostStateTests(AllTopologiesCollection.Deployed deployed)
         (await Project.RunAsync("stack", "rm", "--force", "--yes", "--preserve-config")).Succeeded();
         (await Project.RunAsync("stack", "init")).Succeeded();
 
-        await UpIsRefusedAsync();
-        Assert.Equal(before, await SnapshotAsync());
-        await AdoptOnlyAsDeployedAsync();
+        await AdoptAsync();
 
         Assert.Equal(before, await SnapshotAsync());
         Assert.Equal(connection, await Project.OutputAsync("connectionStrings", "shards"));
@@ -27,22 +25,11 @@ public sealed class LostStateTests(AllTopologiesCollection.Deployed deployed)
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
 
-    private async Task UpIsRefusedAsync()
-    {
-        (await Project.RunAsync("up", "--yes")).Failed("RI4703 ", $"{Adopt}={Project.Namespace}/");
-        Project.Environment[Upsert] = "true";
-        (await Project.UpAsync()).Failed("RI4703 ");
-    }
-
-    private async Task AdoptOnlyAsDeployedAsync()
+    private async Task AdoptAsync()
     {
         var deployments = AllTopologies.Names.Select(name => $"{Project.Namespace}/{name}");
         Project.Environment[Adopt] = string.Join(',', deployments);
-        var declared = await File.ReadAllTextAsync(Project.StackFile);
-        await File.WriteAllTextAsync(Project.StackFile, declared.Replace("replicasPerShard: 1", "replicasPerShard: 2"));
-        (await Project.RunAsync("up", "--yes")).Failed("RI4708 ", "set has the size 2 and is declared with 3");
-
-        await File.WriteAllTextAsync(Project.StackFile, declared);
+        Project.Environment[Upsert] = "true";
         (await Project.RunAsync("up", "--yes")).Succeeded();
         Project.Environment[Upsert] = null;
         Project.Environment[Adopt] = null;

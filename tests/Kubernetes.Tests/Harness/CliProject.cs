@@ -80,16 +80,14 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <summary>Writes the stack file: the default shape, small enough for several in the lab, changed as a test
     /// wants.</summary>
     /// <param name="more">Lines that the deployment has besides.</param>
-    /// <param name="shards">As text, so that it can be wrong.</param>
+    /// <param name="shards">The number of shards.</param>
     /// <param name="claims">Of the storage.</param>
-    /// <param name="context">Of the kubeconfig.</param>
     /// <param name="replicas">Of each shard.</param>
     public void Write(
-        string more = "", string shards = "3", string claims = "size: 100Mi", string context = Lab.Context,
-        int replicas = 1) =>
+        string more = "", string shards = "3", string claims = "size: 100Mi", int replicas = 1) =>
         Save($$"""
             config:
-              kubernetes:context: {{context}}
+              kubernetes:context: {{Lab.Context}}
               kubernetes:namespace: {{Namespace}}
               redis-infra:redis:
                 {{Deployment}}:

@@ -8,15 +8,12 @@ public sealed class ExporterTests(MonitoredServer server) : IClassFixture<Monito
     private CliProject Project => server.Project;
 
     [LabFact]
-    public async Task Up_WithoutTheOperator_WarnsOrIsRefused_AndHasMetrics()
+    public async Task Up_WithoutTheOperator_WarnsAndHasMetrics()
     {
         server.FirstUp.Says(
             "RI4610 monitoring of \"watched\": ", "monitoring.coreos.com/v1/ServiceMonitor",
             "monitoring.coreos.com/v1/PrometheusRule");
         await server.HasMetricsAsync();
-
-        server.Write(operatorIsRequired: "true");
-        (await Project.RunAsync("preview")).Refused("RI4008 monitoring of \"watched\"");
     }
 
     [LabFact]

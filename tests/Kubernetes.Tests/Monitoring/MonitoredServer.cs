@@ -8,7 +8,7 @@ public sealed class MonitoredServer : ProjectFixture
     /// <summary>What the first <c>up</c> said.</summary>
     internal CliResult FirstUp { get; private set; } = null!;
 
-    internal void Write(string usersRevision = "first", string operatorIsRequired = "false") =>
+    internal void Write(string usersRevision = "first") =>
         Project.WriteDeployment(Name, $$"""
             topology: standalone
             systemUsersRevision: {{usersRevision}}
@@ -16,7 +16,7 @@ public sealed class MonitoredServer : ProjectFixture
             storage: { ephemeral: {} }
             persistence: { appendOnly: "off", snapshots: false }
             resources: { cpu: 20m, memory: 64Mi }
-            monitoring: { resources: { cpu: 10m, memory: 32Mi }, required: {{operatorIsRequired}} }
+            monitoring: { resources: { cpu: 10m, memory: 32Mi } }
             """);
 
     internal async Task HasMetricsAsync() =>

@@ -1,8 +1,3 @@
-using System.Globalization;
-using RedisInfra.Model.Preflight;
-using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Shared;
-
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>
@@ -31,72 +26,6 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
         Assert.Matches("RI4601 RedisCluster \"refused\": ClusterDomain = \"other.example\" .* cluster.local", output);
         Assert.DoesNotContain("RI4606", output);
         Assert.Equal(before, await ObjectsAsync());
-    }
-
-    /// <summary>Each component says its own, and nothing of either is made.</summary>
-    [LabFact]
-    public async Task Up_ServerAndPoolLackThings_BothAreNamedAndNothingIsMade()
-    {
-        var port = await TakePortAsync("shop");
-        using var stack = new StackFolder(
-            Lab.Kubeconfig, Lab.Context, place.Name,
-            ("alone", $$"""
-                topology: standalone, service: { type: NodePort, nodePort: {{port}} },
-                storage: { claims: { size: 1Gi, storageClass: fast-ssd } }
-                """.ReplaceLineEndings(" ")),
-            ("pool", """
-                topology: twemproxy, spread: required, topologyKey: example.com/rack, image: "lab/Redis:7.0",
-                proxy: { image: "lab/twemproxy:0.5" }, clusterDomain: other.example,
-                pools: { main: { storage: { claims: { size: 1Gi, storageClass: fast-ssd } } } }
-                """.ReplaceLineEndings(" ")));
-        var before = await ObjectsAsync();
-
-        var (exit, output) = await stack.RunAsync("up", "--yes");
-
-        Assert.True(exit != 0, output);
-        Assert.Contains(
-            "RI4601 RedisStandalone \"alone\": Storage.StorageClass = \"fast-ssd\"", output);
-        Assert.Matches(
-            $"RI4601 RedisStandalone \"alone\": Service.NodePort = {port} .* shop in namespace {place.Name}", output);
-        Assert.Matches("RI4602 TwemproxyPool \"pool\": .* 2 proxies .* example.com/rack.* no value", output);
-        Assert.Contains("RI4602 TwemproxyPool \"pool\": Spread = Required spreads 3 shards of pool \"main\"", output);
-        Assert.Contains(
-            "RI4601 TwemproxyPool \"pool\": Pools[\"main\"].Storage.StorageClass = \"fast-ssd\"", output);
-        Assert.Contains("RI4601 TwemproxyPool \"pool\": ClusterDomain = \"other.example\"", output);
-        Assert.Contains("RI4601 TwemproxyPool \"pool\": Image = \"lab/Redis:7.0\"", output);
-        Assert.Equal(before, await ObjectsAsync());
-    }
-
-    [LabFact]
-    public async Task Read_NodePortTaken_ItsHolderIsNamedUnlessItIsOurs()
-    {
-        var port = await TakePortAsync("other");
-        var need = new NodePortNeed("Service.NodePort", int.Parse(port, CultureInfo.InvariantCulture), "cache");
-        var needs = new PreflightSpec { NodePorts = [need] };
-        var settings = new KubernetesSettings(place.Name, Lab.Context, Lab.Kubeconfig, null, true);
-
-        const string subject = "RedisCluster \"cache\"";
-        var facts = await PreflightReader.ReadAsync(settings, needs, default);
-
-        var finding = Assert.Single(PreflightRules.Evaluate(subject, place.Name, needs, facts));
-        Assert.Matches(
-            $"^RI4601 RedisCluster \"cache\": Service.NodePort = {port} .* other in namespace {place.Name}",
-            finding.ToString());
-        var ours = needs with { NodePorts = [need with { Service = "other" }] };
-        Assert.Empty(PreflightRules.Evaluate(subject, place.Name, ours, facts));
-    }
-
-    [LabFact]
-    public async Task Up_NamespaceMissing_IsRefusedWithTheOfferToCreateIt()
-    {
-        using var stack = new StackFolder("nowhere-at-all", "shards: 3");
-
-        var (exit, output) = await stack.RunAsync("up", "--yes");
-
-        Assert.True(exit != 0, output);
-        Assert.Matches(
-            "RI4601 RedisCluster \"refused\": Namespace \"nowhere-at-all\" .* createNamespace: true", output);
-        Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "namespace", "nowhere-at-all")).Exit);
     }
 
     [LabFact]

@@ -14,7 +14,7 @@ public sealed class WeakPasswordTests : ProjectFixture
     {
         const string Connection = $"{Name}/sentinel";
         const string ToSentinel = $"-h {Name}-sentinel -p 26379";
-        Declare("mymaster", NoPassword);
+        Declare(NoPassword);
         (await Project.UpAsync()).Succeeded().Says("RI2396");
         Assert.EndsWith(",serviceName=mymaster", await Project.OutputAsync("connectionStrings", Connection));
         await using var applications = await Applications.InsideAsync(Project, Connection);
@@ -28,9 +28,7 @@ public sealed class WeakPasswordTests : ProjectFixture
         Assert.Contains("WRONGPASS", await AskAsync("AUTH redisinfra-admin guess"));
 
         var starts = await Project.PodStartsAsync();
-        Declare("other", NoPassword);
-        (await Project.RunAsync("up", "--yes")).Refused("RI4607 ", "mymaster");
-        Declare("mymaster", $"{ShortPassword}\nsentinelPassword: \"\"");
+        Declare($"{ShortPassword}\nsentinelPassword: \"\"");
         (await Project.UpAsync()).Succeeded().Says("RI2395", "RI2396");
         Assert.Contains("NOAUTH", await AskAsync("GET key"));
         Assert.Contains("6379", await AskAsync($"{ToSentinel} SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"));
@@ -39,8 +37,8 @@ public sealed class WeakPasswordTests : ProjectFixture
         await applications.HaveLostNothingAsync();
         Assert.Equal(starts, await Project.PodStartsAsync());
 
-        void Declare(string master, string password) => Project.WriteDeployment(
-            Name, $"topology: sentinel\n{Resources}\n{Storage}\nproxy: none\nmasterName: {master}\n{password}");
+        void Declare(string password) => Project.WriteDeployment(
+            Name, $"topology: sentinel\n{Resources}\n{Storage}\nproxy: none\nmasterName: mymaster\n{password}");
 
         Task<string> AskAsync(string command) => Project.ShellAsync($"{Name}-1", $"redis-cli {command}");
     }

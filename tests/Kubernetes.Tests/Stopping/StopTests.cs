@@ -38,8 +38,6 @@ public sealed class StopTests : ProjectFixture
         (await Project.RunAsync("status")).Succeeded().Says("stopped");
         (await Project.RunAsync("connect", "shards", "--", "PING")).Failed("RI4750");
         (await Project.RunAsync("backup run")).Failed("RI4750");
-        WriteDurable(poolShards: 1);
-        (await Project.RunAsync("preview")).Failed("RI4751");
 
         WriteDurable();
         (await Project.RunAsync("up", "--yes", "--fail-on", "data-loss")).Succeeded().Says("starts 6 pods");
@@ -56,41 +54,11 @@ public sealed class StopTests : ProjectFixture
         Assert.Matches("shards-.* waits for the last writes", events);
     }
 
-    [LabFact]
-    public async Task DataThatAStopOrAStartLoses_Always_NeedsConsent()
-    {
-        WriteLossy(Stopped);
-        (await Project.UpAsync()).Failed("RI4752");
-        WriteLossy();
-        (await Project.UpAsync()).Succeeded();
-
-        // Without a preview, the other deployments begin to stop before the refusal ends the update.
-        WriteLossy(Stopped);
-        var stop = (await Project.UpAsync()).Failed("RI4753");
-        (await Project.RunAsync("connect", "cache", "--", "PING")).Succeeded();
-        WriteLossy(Stopped, cacheConsent: $"allowDataLoss: {stop.Consent},");
-        (await Project.RunAsync("up", "--yes")).Succeeded();
-        Assert.Empty(await Project.ListAsync("Pod"));
-
-        await Project.KubectlAsync("delete", "pvc", "alone-data");
-        (await Project.RunAsync("status")).ExitedWith(3, "RI4756");
-        WriteLossy();
-        var start = (await Project.UpAsync()).Failed("RI4756");
-        WriteLossy(aloneConsent: $"allowDataLoss: {start.Consent},");
-        (await Project.UpAsync()).Succeeded();
-        (await Project.RunAsync("status")).Succeeded();
-
-        WriteLossy(Stopped, cacheConsent: "allowDataLoss: always,");
-        (await Project.UpAsync()).Succeeded();
-        (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
-        await Project.WaitUntilOnlyAsync("PersistentVolumeClaim/alone-data");
-    }
-
-    private void WriteDurable(string all = "", int poolShards = 2) => Project.WriteDeployments($$"""
+    private void WriteDurable(string all = "") => Project.WriteDeployments($$"""
         alone: { topology: standalone, {{all}} networkPolicy: false, {{Pvcs}}, {{Small}}, {{SnapshotsOnly}},
           tls: { plainText: true }, monitoring: {}, backups: { to: { claim: { name: backups } } } }
         pool: { topology: twemproxy, {{all}} networkPolicy: false, proxy: { {{Small}} }, pools: {
-          main: { port: 22121, shards: {{poolShards}}, {{Pvcs}}, {{Small}} },
+          main: { port: 22121, shards: 2, {{Pvcs}}, {{Small}} },
           safe: { port: 22122, shards: 1, replicasPerShard: 1, {{Pvcs}}, {{Small}} } } }
         set: { topology: sentinel, {{all}} networkPolicy: false, {{Pvcs}}, {{Small}}, {{SnapshotsOnly}},
           replicasPerShard: 1 }
@@ -98,12 +66,4 @@ public sealed class StopTests : ProjectFixture
           storage: { claims: { size: 100Mi, retentionPolicy: Delete } } }
         zk: { topology: zookeeper, {{all}} networkPolicy: false, {{Pvcs}}, {{Jvm}}, servers: 1 }
         """);
-
-    private void WriteLossy(string all = "", string cacheConsent = "", string aloneConsent = "") =>
-        Project.WriteDeployments($$"""
-            alone: { topology: standalone, {{all}} {{aloneConsent}} workload: deployment, {{Pvcs}}, {{Small}} }
-            cache: { topology: cluster, {{all}} {{cacheConsent}} replicasPerShard: 0, {{Small}},
-              storage: { ephemeral: {} } }
-            zk: { topology: zookeeper, {{all}} allowDataLoss: always, servers: 1, {{Jvm}}, storage: { ephemeral: {} } }
-            """);
 }

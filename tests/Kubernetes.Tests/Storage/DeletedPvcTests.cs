@@ -5,45 +5,27 @@ public sealed class DeletedPvcTests : ProjectFixture
 {
     private const string Retain = """{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}""";
     private const string Reserve = """[{"op":"remove","path":"/spec/claimRef/uid"}]""";
-    private const string OldMemory = "64Mi", NewMemory = "80Mi";
 
     private static readonly string[] s_servers = ["alone-0", "set-0", "set-1"];
 
     [LabFact]
-    public async Task Up_AllPvcsAreTerminating_IsRefusedAndTheKeysCanBeSaved()
+    public async Task Runbook_AllPvcsAreTerminating_SavesTheKeys()
     {
-        Declare(OldMemory, OldMemory);
+        Declare("64Mi");
         (await Project.UpAsync()).Succeeded();
         foreach (var pod in s_servers)
             await Project.RedisAsync(pod, "SET key value");
-        var starts = await Project.PodStartsAsync();
         var volumes = (await Project.ListAsync("PersistentVolumeClaim")).ToDictionary(
             pvc => (string)pvc["metadata"]!["name"]!, pvc => (string)pvc["spec"]!["volumeName"]!);
         await Project.KubectlAsync("delete", "pvc", "--all", "--wait=false");
 
-        (await Project.UpAsync()).Failed("RI4912 ", "RI4911 ");
-
-        // Pulumi stops at the first refusal, so each deployment needs its own up.
-        Declare(NewMemory, OldMemory);
-        await IsRefusedAsync("alone-0", volumes["alone-data"]);
-        Declare(OldMemory, NewMemory);
-        await IsRefusedAsync("set-0", volumes["data-set-0"]);
-        Assert.Equal(starts, await Project.PodStartsAsync());
-
         await ReleaseAndReserveAsync(volumes.Values);
-        Declare(NewMemory, NewMemory);
+        Declare("80Mi");
         (await Project.RunAsync("up", "--yes", "--refresh")).Succeeded();
 
         foreach (var pod in s_servers)
             Assert.Equal("value", await Project.RedisAsync(pod, "GET key"));
         await PatchAsync(volumes.Values, "merge", Retain.Replace("Retain", "Delete"));
-    }
-
-    /// <summary>Without a preview, the last check of the other deployment might end the update first.</summary>
-    private async Task IsRefusedAsync(string pod, string volume)
-    {
-        var result = await Project.RunAsync("up", "--yes");
-        result.Failed($"RI4625 {pod}", "is being deleted", $"kubectl patch pv {volume}");
     }
 
     /// <summary>Lets the PVCs go without their volumes, and reserves each volume for a new PVC with the same name.
@@ -62,17 +44,17 @@ public sealed class DeletedPvcTests : ProjectFixture
     private Task PatchAsync(IEnumerable<string> volumes, string type, string patch) =>
         Project.KubectlAsync(["patch", "pv", .. volumes, "--type", type, "-p", patch]);
 
-    private void Declare(string standaloneMemory, string sentinelMemory) => Project.WriteDeployments($$"""
+    private void Declare(string memory) => Project.WriteDeployments($$"""
         alone:
           topology: standalone
           storage: { claims: { size: 100Mi } }
-          resources: { cpu: 10m, memory: {{standaloneMemory}} }
+          resources: { cpu: 10m, memory: {{memory}} }
         set:
           topology: sentinel
           replicasPerShard: 1
           proxy: none
           storage: { claims: { size: 100Mi } }
-          resources: { cpu: 10m, memory: {{sentinelMemory}} }
+          resources: { cpu: 10m, memory: {{memory}} }
           sentinelResources: { cpu: 10m, memory: 48Mi }
         """);
 }

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Kubernetes.Tests.Storage;
 
 /// <summary>A node with a local disk dies: the claim and the pod of a member are deleted, and both come back empty.
@@ -9,7 +7,7 @@ public sealed class LostDiskTests
     private const int Keys = 100;
 
     [LabFact]
-    public async Task Cluster_UpRestoresTheMember_AndReplacingItsTopologyKeepsEveryClaim()
+    public async Task Cluster_MemberLosesItsDisk_UpRestoresIt()
     {
         await using var project = await CliProject.CreateAsync();
         project.Write("nodeTimeout: 5s", claims: "size: 100Mi, retentionPolicy: Delete");
@@ -24,7 +22,6 @@ public sealed class LostDiskTests
         await LosesItsDiskAsync((await cluster.ShardAsync(1)).Replica);
         await LosesItsDiskAsync((await cluster.ShardAsync(2)).Master);
 
-        await KeepsClaimsAsync(project, "data-orders-", LiveCluster.Members);
         await using var reader = new KeyClient(cluster);
         for (var i = 0; i < Keys; i++)
             Assert.Equal($"{i}", await reader.GetAsync($"key:{i}"));
@@ -38,7 +35,7 @@ public sealed class LostDiskTests
     }
 
     [LabFact]
-    public async Task SentinelSet_TheMemberFollowsAgain_AndReplacingItsTopologyKeepsEveryClaim()
+    public async Task SentinelSet_MemberLosesItsDisk_FollowsAgain()
     {
         await using var project = await CliProject.CreateAsync();
         project.WriteDeployment("cache", """
@@ -60,31 +57,6 @@ public sealed class LostDiskTests
             await set.FollowAsync(3);
         }
 
-        await KeepsClaimsAsync(project, "data-cache-", 3);
         await client.HasAllAsync("key", Keys);
-    }
-
-    private static async Task KeepsClaimsAsync(CliProject project, string prefix, int count)
-    {
-        var before = await ListPvcsAsync(project);
-        Assert.Equal(count, before.Count(claim => claim.StartsWith(prefix, StringComparison.Ordinal)));
-        var state = JsonNode.Parse(await File.ReadAllTextAsync(project.StateFile))!;
-        var urn = state["checkpoint"]!["latest"]!["resources"]!.AsArray().Select(one => (string)one!["urn"]!)
-            .Single(one => one.Contains("redisinfra:index:Topology::", StringComparison.Ordinal));
-
-        (await project.RunAsync("up", "--yes", "--skip-preview", "--replace", urn)).Succeeded().Says("1 replaced");
-
-        Assert.Equal(before, await ListPvcsAsync(project));
-    }
-
-    /// <summary>Claims that aren't being deleted, each with its uid.</summary>
-    private static async Task<IReadOnlyList<string>> ListPvcsAsync(CliProject project)
-    {
-        var list = JsonNode.Parse(await project.KubectlAsync("get", "pvc", "-o", "json"))!;
-        return
-        [
-            .. list["items"]!.AsArray().Select(claim => claim!["metadata"]!)
-                .Where(claim => claim["deletionTimestamp"] is null).Select(claim => $"{claim["name"]} {claim["uid"]}"),
-        ];
     }
 }

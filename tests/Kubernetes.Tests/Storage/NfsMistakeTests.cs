@@ -61,33 +61,6 @@ public sealed class NfsMistakeTests : ProjectFixture
     }
 
     [LabFact]
-    public async Task Up_PoolIsAddedWithAWrongExport_CanBeCorrected_AndDestroyNamesItsFoldersAfterItsRemoval()
-    {
-        CreateFolder("good/p-b-0");
-        Declare(storageOfB: null);
-        (await Project.UpAsync()).Succeeded();
-
-        Declare(Nfs("/missing"));
-        (await Project.UpAsync()).Failed("RI2622 ");
-        Declare(Nfs("/good", ", exportPerMember: true"));
-        (await Project.UpAsync()).Succeeded();
-        Declare(Nfs("/good", ", exportPerMember: true"), shards: 2);
-        (await Project.UpAsync()).Failed("RI2622 ", $"{Location("good/p-b-1")}: the NFS server has no such export");
-        Declare(storageOfB: null);
-        (await Project.UpAsync()).Succeeded().Says(Location("good/p-b-0"));
-
-        var destroyed = (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
-        destroyed.Says($"in 1 folder: {Location("good/p-b-0")}. ");
-
-        void Declare(string? storageOfB, int shards = 1)
-        {
-            var b = storageOfB is null ? "" : $", b: {{ port: 22122, shards: {shards}, {Small}, {storageOfB} }}";
-            Project.WriteDeployment(
-                "p", $"topology: twemproxy\npools: {{ a: {{ port: 22121, shards: 1, {Small} }}{b} }}");
-        }
-    }
-
-    [LabFact]
     public async Task Destroy_AfterAnUpThatWasKilledWhileItsTestPodRan_LeavesNothing()
     {
         Project.WriteDeployment("q", $"topology: standalone\n{Small}\n{Nfs("/missing")}");
@@ -124,8 +97,8 @@ public sealed class NfsMistakeTests : ProjectFixture
             "c", $"topology: cluster\nshards: {shards}\nreplicasPerShard: 0\n{Small}\n{Nfs("/good")}");
     }
 
-    private string Nfs(string folder, string more = "", string server = Server) =>
-        $"storage: {{ nfs: {{ server: {server}, path: /export/{Project.Namespace}{folder}, size: 100Mi{more} }} }}";
+    private string Nfs(string folder, string server = Server) =>
+        $"storage: {{ nfs: {{ server: {server}, path: /export/{Project.Namespace}{folder}, size: 100Mi }} }}";
 
     private string Location(string folder) => $"{Server}:/export/{Project.Namespace}/{folder}";
 

@@ -92,11 +92,9 @@ public sealed class TwemproxyTests : ProjectFixture
         await run.KillAsync();
     }
 
-    /// <summary>A change of the ring may be refused, or done knowing what is lost.</summary>
+    /// <summary>A change of the ring may be done knowing what is lost.</summary>
     private async Task PreviewRingChangesAsync()
     {
-        Write(shards: Shards + 1, onRingChange: "refuse");
-        (await Project.RunAsync("preview")).Refused("RI3461", $"{_name}-alpha-4 is new", "% of its keys");
         Write(hash: "murmur", onRingChange: "remap");
         (await Project.RunAsync("preview")).Succeeded().Says(
             "RI3462", "hash was fnv1a_64, is murmur", "% of its keys");

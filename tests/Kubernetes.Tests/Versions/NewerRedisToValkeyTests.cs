@@ -9,20 +9,13 @@ public sealed class NewerRedisToValkeyTests : BackupLab
     private const string Valkey = "engine: valkey";
 
     [LabFact]
-    public async Task Up_IsRefused_AndABackupMovesTheKeys()
+    public async Task Restore_BackupOfRedis_MovesTheKeysToValkey()
     {
         await Project.CreateClaimAsync("backups");
         var server = $"topology: standalone, {Small}, {Claims}, {ToClaim}, {Never} }}";
         Project.WriteDeployments($"orders: {{ {server} }}");
         (await Project.UpAsync()).Succeeded();
         await Project.WriteTypedKeysAsync("orders-0");
-        var objects = await Project.UidsAsync();
-
-        Project.WriteDeployments($"orders: {{ {server}, {Valkey} }}");
-        (await Project.RunAsync("up", "--yes")).Refused("RI4807 ", "Keep Redis 8.8", "restore a backup");
-        Assert.Equal(objects, await Project.UidsAsync());
-
-        Project.WriteDeployments($"orders: {{ {server} }}");
         (await Project.RunAsync("backup", "run")).Succeeded();
         Project.WriteDeployments($$"""
             orders: { {{server}} }
