@@ -44,8 +44,9 @@ public sealed class PermissionsTests(LabNamespace place) : IClassFixture<LabName
     {
         using var user = await RestrictedUser.WithAsync(place, Few);
 
-        var facts = await PreflightReader.ReadAsync(
-            Settings(user.Kubeconfig, RestrictedUser.Context), s_needs, default);
+        var settings = Settings(user.Kubeconfig, RestrictedUser.Context);
+        await using var client = await KubeClient.ConnectAsync(settings.Target);
+        var facts = await new PreflightReader(client, place.Name).ReadAsync(s_needs, default);
 
         var findings = PreflightRules.Evaluate(Subject, place.Name, s_needs, facts);
         Assert.Collection(
