@@ -79,7 +79,7 @@ internal static class Passwords
         if (!data.TryGetValue(key, out var encoded))
         {
             var keys = string.Join(", ", data.Keys.Order(StringComparer.Ordinal));
-            var refusal = StackFileErrors.PasswordNotInSecret.At(
+            var refusal = StackFileErrors.PasswordSecretMissing.At(
                 path, $"The Secret {secretId} has no key \"{key}\".", remedy: $"Name one of its keys: {keys}.");
             return Task.FromException<string>(new ResourceException(refusal.ToString(), secret, hideStack: true));
         }

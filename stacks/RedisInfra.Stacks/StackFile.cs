@@ -99,7 +99,7 @@ internal sealed class StackFile
         else if (int.Parse(parts[0], CultureInfo.InvariantCulture) < 7)
         {
             reader.Findings.Add(
-                ArgumentErrors.OutOfRange, reader.PathOf("version"), $"The version {text} is too old.",
+                ArgumentErrors.InvalidValue, reader.PathOf("version"), $"The version {text} is too old.",
                 "Redis can only announce its host name since 7.0.", "Use 7.0.0 or newer.");
         }
 

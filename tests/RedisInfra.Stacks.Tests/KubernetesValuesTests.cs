@@ -44,7 +44,7 @@ public sealed class KubernetesValuesTests
 
         Assert.Equal(
             [
-                "RI1101 pod.sidecars[0].imgae", "RI1102 pod.sidecars[0].ports[0].containerPort", "RI2001 pod.sidecars",
+                "RI1101 pod.sidecars[0].imgae", "RI1102 pod.sidecars[0].ports[0].containerPort", "RI2003 pod.sidecars",
                 "RI2021 pod.sidecars[1]",
             ],
             refused.Diagnostics

@@ -105,7 +105,7 @@ public sealed class OwnProgramTests
     [InlineData("cluster")]
     [InlineData("renderYamlToDirectory")]
     public async Task Declare_ASettingThatCantBeFollowed_Refused(string key) => Assert.StartsWith(
-        $"RI2062 RedisCluster \"cache\": The stack sets kubernetes:{key}.",
+        $"RI2015 RedisCluster \"cache\": The stack sets kubernetes:{key}.",
         await RefusalAsync(() => Declare("cluster"), (key, "other")));
 
     /// <summary>A component can't see the providers of its parent, so the deployment finds out.</summary>

@@ -88,7 +88,7 @@ public sealed class RedisProgramTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => RunAsync(OfSecret("standalone", "password")));
 
         Assert.All(
-            ["RI1140 redis-infra:redis.orders.passwordSecret: ", "data/shop", "\"password\"", ": redis-password."],
+            ["RI1141 redis-infra:redis.orders.passwordSecret: ", "data/shop", "\"password\"", ": redis-password."],
             part => Assert.Contains(part, failure.ToString()));
     }
 
@@ -161,7 +161,7 @@ public sealed class RedisProgramTests
         }));
 
         Assert.Equal(
-            ["RI2030 RedisStandalone \"cache-read\"", "RI2030 RedisStandalone \"orders-1\""],
+            ["RI2026 RedisStandalone \"cache-read\"", "RI2026 RedisStandalone \"orders-1\""],
             failure.InnerExceptions.Select(one => one.Message.Split(':')[0]).Order(StringComparer.Ordinal));
     }
 

@@ -95,7 +95,7 @@ public sealed class StackFileTests
 
     [Theory]
     [InlineData("\"short\"", "RI2011")]
-    [InlineData("\"a password with spaces\"", "RI2022")]
+    [InlineData("\"a password with spaces\"", "RI2003")]
     [InlineData("{ \"secure\": \"v1:abc:def\" }", "RI1102")]
     [InlineData("12345678901234567890", "RI1102")]
     public async Task Read_WrongPassword_IsNotShown(string password, string code)

@@ -79,7 +79,8 @@ internal static partial class BackupRules
         if (delaysSnapshots)
         {
             violations.Add(
-                ArgumentErrors.ManagedDirective, argument, $"The directive \"{SyncDelay}\" isn't allowed with backups.",
+                ArgumentErrors.UnsupportedSetting, argument,
+                $"The directive \"{SyncDelay}\" isn't allowed with backups.",
                 "The snapshot of a backup must begin at once.", "Remove the directive.");
         }
     }
@@ -95,7 +96,7 @@ internal static partial class BackupRules
         {
             // The value isn't quoted, because it may be the key itself.
             violations.Add(
-                ArgumentErrors.Malformed, Argument, "The value isn't a fingerprint.",
+                ArgumentErrors.InvalidValue, Argument, "The value isn't a fingerprint.",
                 remedy: $"Write what redisinfra backup fingerprint prints, or {BackupKey.None}.");
         }
         else if (meansNoKey && args.EncryptionSecret is not null)

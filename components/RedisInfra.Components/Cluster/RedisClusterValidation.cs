@@ -70,7 +70,7 @@ internal static class RedisClusterValidation
         if (areReplicasValid && members > RedisClusterDefaults.MaxMembers)
         {
             violations.Add(
-                ArgumentErrors.OutOfRange, "Shards",
+                ArgumentErrors.InvalidValue, "Shards",
                 $"With their replicas, {args.Shards} shards have {members} members.",
                 $"A Redis Cluster can have at most {RedisClusterDefaults.MaxMembers}.", "Use fewer and larger shards.");
         }
@@ -102,8 +102,10 @@ internal static class RedisClusterValidation
             if (isMinReplicas && ConfigText.AmountOf(value) > args.ReplicasPerShard)
             {
                 violations.Add(
-                    ServerErrors.TooFewReplicasToWrite, "Config",
-                    $"The directive \"{name}\" is {value}, but `ReplicasPerShard` is {args.ReplicasPerShard}.");
+                    ArgumentErrors.Conflict, "Config",
+                    $"The directive \"{name}\" is {value}, but `ReplicasPerShard` is {args.ReplicasPerShard}.",
+                    cause: "The master would refuse all writes.",
+                    remedy: "Decrease the setting, or declare more replicas.");
             }
         }
     });

@@ -28,8 +28,11 @@ internal static class ClientRules
         if (service != RedisServiceType.ClusterIP && clients.Count > 0 && clients.All(client => client.Cidr is null))
         {
             violations.Add(
-                ArgumentErrors.OutsideClientsBlocked, "Clients",
-                $"A Service has the type {service}, but only pods are declared as clients.");
+                ArgumentErrors.ClientsBlocked, "Clients",
+                $"A Service has the type {service}, but only pods are declared as clients.",
+                cause: "Clients outside of the Kubernetes cluster can't connect.",
+                remedy: "Add the addresses of these clients and of the nodes as entries with `Cidr`, or remove "
+                    + "`Clients`.");
         }
 
         return violations;
@@ -40,7 +43,14 @@ internal static class ClientRules
     {
         var violations = new Violations(where);
         if (args.NetworkPolicy && args.MetricsClients.Count == 0)
-            violations.Add(ArgumentErrors.MetricsClosed, nameof(args.MetricsClients));
+        {
+            violations.Add(
+                ArgumentErrors.ClientsBlocked, nameof(args.MetricsClients),
+                "The deployment has metrics, but no client may read them.",
+                cause: "The NetworkPolicy blocks Prometheus.",
+                remedy: "Name the namespace of Prometheus, in a stack file with `metricsClients: [ { namespace: "
+                    + "monitoring } ]`.");
+        }
 
         return violations;
     }

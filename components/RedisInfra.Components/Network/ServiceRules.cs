@@ -32,7 +32,7 @@ internal static class ServiceRules
         if (external.Type == RedisServiceType.ClusterIP)
         {
             violations.Add(
-                ArgumentErrors.UnknownChoice, "External.Type",
+                ArgumentErrors.InvalidValue, "External.Type",
                 "Clients outside of the Kubernetes cluster can't reach a Service of type ClusterIP.",
                 remedy: "Use LoadBalancer or NodePort.");
         }
@@ -71,7 +71,7 @@ internal static class ServiceRules
         if (!IsNodePort(first) || !IsNodePort(last))
         {
             violations.Add(
-                ArgumentErrors.OutOfRange, "External.FirstNodePort",
+                ArgumentErrors.InvalidValue, "External.FirstNodePort",
                 $"The deployment needs the ports {first} to {last}.",
                 remedy: $"Choose the first port so that all ports are from {MinNodePort} to {MaxNodePort}.");
         }

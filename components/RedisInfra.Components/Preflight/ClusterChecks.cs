@@ -19,7 +19,14 @@ internal static class ClusterChecks
         this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
         if (options?.RetainOnDelete is true)
-            rules.Add(ArgumentErrors.RetainOnDelete, argument: null);
+        {
+            rules.Add(
+                ArgumentErrors.UnsupportedSetting, argument: null,
+                "The component has the option RetainOnDelete.",
+                cause: "Its resources would inherit the option, so removed shards would keep running.",
+                remedy: "Remove the option. Use Protect to prevent a deletion, and the retention policy Retain to "
+                    + "keep the PVCs after a deletion. See docs/how-to/production.md#protect-the-data.");
+        }
 
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
         return new ComponentTarget(component.Accept(rules, args.Namespace), access);

@@ -82,8 +82,11 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
             if (value.Length == 0 && ifEmpty is not null)
             {
                 violations.Add(
-                    ArgumentErrors.NoPassword, field, "The password is empty.",
-                    $"Everybody who reaches the port can {ifEmpty}.");
+                    ArgumentErrors.ShortPassword, field,
+                    "The password is empty.",
+                    $"Everybody who reaches the port can {ifEmpty}.",
+                    remedy: "Limit who can connect with `Clients`, and set a password as soon as the clients can "
+                        + "log in. See docs/how-to/existing-passwords.md#change-it-later.");
             }
             else if (value.Length is > 0 and < MinLength && !isInUse)
             {
@@ -113,7 +116,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
         if (value.Any(c => c is <= ' ' or > '~' or ','))
         {
             violations.Add(
-                ArgumentErrors.Malformed, field,
+                ArgumentErrors.InvalidValue, field,
                 "The password contains a space, a comma or a character outside printable ASCII.",
                 "Connection strings and redis.conf can't contain these characters.", "Use other characters.");
         }

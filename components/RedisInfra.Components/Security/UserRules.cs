@@ -59,7 +59,7 @@ internal static class UserRules
         if (users.Count > MaxUsers)
         {
             violations.Add(
-                ArgumentErrors.OutOfRange, field, $"There are {users.Count} users.",
+                ArgumentErrors.InvalidValue, field, $"There are {users.Count} users.",
                 $"The pods only have memory for {MaxUsers}.", "Use one user for several applications.");
         }
     }
@@ -69,7 +69,7 @@ internal static class UserRules
         if (rules.Length > MaxRulesLength || rules.Any(c => char.IsControl(c) || c is '"' or '\''))
         {
             violations.Add(
-                ArgumentErrors.InvalidAclRules, argument,
+                ArgumentErrors.InvalidValue, argument,
                 $"The rules have more than {MaxRulesLength} characters, a line break or a quote.",
                 remedy: "Write the rules on one line, without quotes.");
             return;
@@ -121,21 +121,25 @@ internal static class UserRules
         if (aboutPasswords.Count > 0)
         {
             violations.Add(
-                ArgumentErrors.PasswordInAclRules, argument,
-                $"The rules contain {string.Join(", ", aboutPasswords.Distinct(StringComparer.Ordinal))}.");
+                ArgumentErrors.InvalidValue, argument,
+                $"The rules contain {string.Join(", ", aboutPasswords.Distinct(StringComparer.Ordinal))}.",
+                cause: "Every user needs a password, and passwords are only stored in Secrets.",
+                remedy: "Remove these rules. Set the user's `Password`, or leave it out to generate one.");
         }
 
         if (unknown.Count > 0)
         {
             violations.Add(
-                ArgumentErrors.InvalidAclRules, argument,
-                $"{syntax.Server} doesn't know these ACL rules, or they permit nothing: {Quoted(unknown)}.");
+                ArgumentErrors.InvalidValue, argument,
+                $"{syntax.Server} doesn't know these ACL rules, or they permit nothing: {Quoted(unknown)}.",
+                remedy: "Write rules such as +ping, -@dangerous, +client|setname, ~key:*, %R~key:*, &channel:* or "
+                    + "(+@read ~other:*), on one line and without quotes.");
         }
 
         if (late.Count > 0)
         {
             violations.Add(
-                ArgumentErrors.InvalidAclRules, argument,
+                ArgumentErrors.InvalidValue, argument,
                 $"{syntax.Server} doesn't accept {Quoted(late)} after a rule for all keys or channels.",
                 remedy: "Remove one of the two rules.");
         }
@@ -143,14 +147,14 @@ internal static class UserRules
         if (isInSelector)
         {
             violations.Add(
-                ArgumentErrors.InvalidAclRules, argument, "A selector isn't closed.", remedy: "Add the \")\".");
+                ArgumentErrors.InvalidValue, argument, "A selector isn't closed.", remedy: "Add the \")\".");
         }
     }
 
     private static void AddMisspelled(
         string argument, string word, string near, AclSyntax syntax, Violations violations) =>
         violations.Add(
-            ArgumentErrors.InvalidAclRules, argument, $"{syntax.Server} has no ACL rule \"{word}\".",
+            ArgumentErrors.InvalidValue, argument, $"{syntax.Server} has no ACL rule \"{word}\".",
             remedy: $"Did you mean \"{near}\"?");
 
     private static string Quoted(IEnumerable<string> words) =>

@@ -89,7 +89,7 @@ internal sealed class ManagedDirectives
     public static void Refuse(
         string argument, string directive, (string Why, string Fix) reason, Violations violations) =>
         violations.Add(
-            ArgumentErrors.ManagedDirective, argument,
+            ArgumentErrors.UnsupportedSetting, argument,
             $"The directive \"{directive}\" isn't allowed, because {reason.Why}.", remedy: reason.Fix);
 
     /// <summary>

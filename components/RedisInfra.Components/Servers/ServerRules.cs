@@ -76,7 +76,7 @@ internal static class ServerRules
         if (rules.Count is < 1 or > ServerDefaults.MaxSnapshotRules)
         {
             violations.Add(
-                ArgumentErrors.OutOfRange, argument, $"There are {rules.Count} rules for snapshots.",
+                ArgumentErrors.InvalidValue, argument, $"There are {rules.Count} rules for snapshots.",
                 remedy: $"Use 1 to {ServerDefaults.MaxSnapshotRules} rules, or set `{prefix}Persistence.Snapshots` to "
                     + "false.");
         }
@@ -126,7 +126,7 @@ internal static class ServerRules
             if (args.AsSpan().IndexOfAny('\r', '\n') >= 0)
             {
                 violations.Add(
-                    ArgumentErrors.Malformed, $"{prefix}Modules[\"{path}\"].Args", "The value has several lines.",
+                    ArgumentErrors.InvalidValue, $"{prefix}Modules[\"{path}\"].Args", "The value has several lines.",
                     remedy: "Write the module's arguments on one line.");
             }
         }
@@ -153,15 +153,18 @@ internal static class ServerRules
         else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n') >= 0)
         {
             violations.Add(
-                ArgumentErrors.Malformed, $"{prefix}Config[\"{directive}\"]",
+                ArgumentErrors.InvalidValue, $"{prefix}Config[\"{directive}\"]",
                 "The value is empty or has several lines.",
                 remedy: "Write the value on one line. Write two quotes, \"\", for an empty value.");
         }
         else if (IsValidityFactor(directive) && !IsLimit(value))
         {
             violations.Add(
-                ClusterErrors.UnlimitedReplicaValidity, $"{prefix}Config",
-                $"The directive \"{directive}\" is {value}, which is no usable limit.");
+                ArgumentErrors.InvalidValue, $"{prefix}Config",
+                $"The directive \"{directive}\" is {value}, which is no usable limit.",
+                cause: "Without a limit, a replica that has never copied its master could be promoted, which "
+                    + "deletes the keys of the shard.",
+                remedy: "Remove the setting, or use a number from 1 to 100000.");
         }
     }
 

@@ -77,8 +77,10 @@ internal sealed class DeclaredObjects
     private static ResourceException Refuse(Resource creator, Resource component, ObjectId item)
     {
         var inNamespace = item.Namespace.Length == 0 ? "" : $" in namespace \"{item.Namespace}\"";
-        var refusal = ArgumentErrors.SharedObject.At(
-            NameOf(component), $"The {item.Kind} \"{item.Name}\"{inNamespace} is also created by {NameOf(creator)}.");
+        var refusal = ArgumentErrors.Duplicate.At(
+            NameOf(component),
+            $"The {item.Kind} \"{item.Name}\"{inNamespace} is also created by {NameOf(creator)}.",
+            remedy: "Give the component that isn't deployed yet another name or another namespace.");
         return new ResourceException(refusal.ToString(), component, hideStack: true);
     }
 

@@ -57,7 +57,14 @@ internal static class StackCluster
         }
 
         foreach (var key in s_notFollowed.Where(key => Setting(key) is not null))
-            rules.Add(ArgumentErrors.UnsupportedKubernetesSetting, argument: null, $"The stack sets kubernetes:{key}.");
+        {
+            rules.Add(
+                ArgumentErrors.UnsupportedSetting, argument: null,
+                $"The stack sets kubernetes:{key}.",
+                cause: "The redisinfra provider can't follow this setting, so the component would be split between "
+                    + "two destinations.",
+                remedy: "Remove the setting, and select the cluster with kubernetes:context.");
+        }
 
         CompareContext(declared.Context, Context, rules);
         CompareKubeconfig(declared.Kubeconfig, Kubeconfig, rules);

@@ -36,7 +36,7 @@ internal static class ValueRules
         if (name.Length <= maxLength)
             return;
         violations.Add(
-            ArgumentErrors.NameTooLong, argument, $"The name of the {kind} \"{name}\" has {name.Length} characters.",
+            ArgumentErrors.InvalidValue, argument, $"The name of the {kind} \"{name}\" has {name.Length} characters.",
             $"The limit is {maxLength}, because Kubernetes puts the name into labels.",
             $"Shorten the name by {Amounts.Count(name.Length - maxLength, "character")}.");
     }
@@ -70,7 +70,7 @@ internal static class ValueRules
             if (IsLabelText(key[(key.LastIndexOf('/') + 1)..]) && (value.Length == 0 || IsLabelText(value)))
                 continue;
             violations.Add(
-                ArgumentErrors.InvalidName, field, $"The label \"{key}\" with the value \"{value}\" isn't valid.",
+                ArgumentErrors.InvalidValue, field, $"The label \"{key}\" with the value \"{value}\" isn't valid.",
                 remedy: $"Use up to {Naming.MaxLabelLength} letters, digits, and inner hyphens, dots and underscores.");
         }
     }
@@ -83,7 +83,10 @@ internal static class ValueRules
         if (!IsPinned(image))
         {
             violations.Add(
-                ArgumentErrors.UnpinnedImage, field, $"The image \"{image}\" has no tag, or the tag \"latest\".");
+                ArgumentErrors.InvalidValue, field,
+                $"The image \"{image}\" has no tag, or the tag \"latest\".",
+                cause: "Nodes could run different versions.",
+                remedy: "Use an exact tag or a digest.");
         }
     }
 
@@ -108,7 +111,7 @@ internal static class ValueRules
             if (value.CompareTo(Quantity.Mebibytes(minMebibytes)) < 0)
             {
                 violations.Add(
-                    ArgumentErrors.OutOfRange, field, $"The amount {value} is too small for {who}.",
+                    ArgumentErrors.InvalidValue, field, $"The amount {value} is too small for {who}.",
                     remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
             }
         });

@@ -38,7 +38,7 @@ internal static class ViolationKinds
         if (value >= min && value <= max && int.IsOddInteger(value))
             return;
         violations.Add(
-            ArgumentErrors.OutOfRange, argument, $"The value {value} isn't allowed.", reason,
+            ArgumentErrors.InvalidValue, argument, $"The value {value} isn't allowed.", reason,
             $"Use an odd number from {min} to {max}.");
     }
 
@@ -48,7 +48,7 @@ internal static class ViolationKinds
         if (value >= min && value <= max)
             return;
         violations.Add(
-            ArgumentErrors.OutOfRange, argument,
+            ArgumentErrors.InvalidValue, argument,
             $"The duration {Format(value)} is too {(value < min ? "short" : "long")}.", reason,
             $"Use a duration from {Format(min)} to {Format(max)}.");
     }
@@ -64,7 +64,7 @@ internal static class ViolationKinds
         }
 
         violations.Add(
-            ArgumentErrors.OutOfRange, argument, $"The duration {Format(value)} has a fraction of a second.",
+            ArgumentErrors.InvalidValue, argument, $"The duration {Format(value)} has a fraction of a second.",
             remedy: $"Use whole seconds from {Format(min)} to {Format(max)}.");
     }
 
@@ -75,7 +75,7 @@ internal static class ViolationKinds
             return;
         var nearest = Spelling.Nearest(value, choices);
         violations.Add(
-            ArgumentErrors.UnknownChoice, argument,
+            ArgumentErrors.InvalidValue, argument,
             $"The value \"{value}\" isn't one of the choices: {string.Join(", ", choices)}.",
             remedy: nearest is null ? "Use one of these." : $"Did you mean \"{nearest}\"?");
     }
@@ -90,11 +90,15 @@ internal static class ViolationKinds
 
     /// <summary>Reports a name that breaks <paramref name="rule"/>, which says what valid names look like.</summary>
     public static void AddInvalidName(
-        this Violations violations, string? argument, string name, string rule, string? remedy = null) =>
-        violations.Add(ArgumentErrors.InvalidName, argument, $"The name \"{name}\" isn't valid.", rule, remedy);
+        this Violations violations, string? argument, string name, string rule,
+        string remedy = "Choose another name.") =>
+        violations.Add(ArgumentErrors.InvalidValue, argument, $"The name \"{name}\" isn't valid.", rule, remedy);
 
     public static void AddReservedName(this Violations violations, string argument, string name) =>
-        violations.Add(ArgumentErrors.InvalidName, argument, $"The component uses the name \"{name}\" itself.");
+        violations.Add(
+            ArgumentErrors.InvalidValue, argument,
+            $"The component uses the name \"{name}\" itself.",
+            remedy: "Choose another name.");
 
     /// <summary>
     /// Reports a value that isn't what was <paramref name="expected"/>, such as "an absolute path". The value is shown,
@@ -102,7 +106,8 @@ internal static class ViolationKinds
     /// </summary>
     public static void AddMalformed(
         this Violations violations, string argument, string value, string expected, string remedy) =>
-        violations.Add(ArgumentErrors.Malformed, argument, $"The value \"{value}\" isn't {expected}.", remedy: remedy);
+        violations.Add(
+            ArgumentErrors.InvalidValue, argument, $"The value \"{value}\" isn't {expected}.", remedy: remedy);
 
     public static void AddMissing(this Violations violations, string argument, string reason, string? remedy = null) =>
         violations.Add(ArgumentErrors.Missing, argument, "A value is required.", reason, remedy);
@@ -116,7 +121,7 @@ internal static class ViolationKinds
     private static void AddOutOfRange(
         this Violations violations, string argument, int value, bool isTooSmall, string? reason, string remedy) =>
         violations.Add(
-            ArgumentErrors.OutOfRange, argument, $"The value {value} is too {(isTooSmall ? "small" : "large")}.",
+            ArgumentErrors.InvalidValue, argument, $"The value {value} is too {(isTooSmall ? "small" : "large")}.",
             reason, remedy);
 
     /// <summary>The duration in the largest unit that shows it exactly: "500 ms", "90 s", "12 h".</summary>

@@ -51,7 +51,14 @@ internal static class RedisStandaloneValidation
         }
 
         if (spec.Storage is not RedisStorage.Ephemeral && spec.Persistence.IsNone)
-            violations.Add(ArgumentErrors.UnusedVolume, "Persistence");
+        {
+            violations.Add(
+                ArgumentErrors.DataOnlyInPods, "Persistence",
+                "The server has a volume, but no persistence.",
+                cause: "Nothing is written to the volume, and an old snapshot on the volume is loaded at every "
+                    + "start.",
+                remedy: "Use ephemeral storage for a cache, or turn persistence on.");
+        }
 
         return violations;
     }

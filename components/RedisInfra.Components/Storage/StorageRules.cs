@@ -15,7 +15,7 @@ internal static class StorageRules
             if (size.CompareTo(Quantity.Mebibytes(16)) < 0)
             {
                 violations.Add(
-                    ArgumentErrors.OutOfRange, $"{prefix}Storage.Size", $"The size {size} is too small.",
+                    ArgumentErrors.InvalidValue, $"{prefix}Storage.Size", $"The size {size} is too small.",
                     remedy: "Use 16Mi or more, for example 8Gi.");
             }
         });
@@ -84,7 +84,12 @@ internal static class StorageRules
         var argument = $"{prefix}Storage.MountOptions";
         if (IsSoft(option))
         {
-            violations.Add(NfsErrors.SoftMount, argument, $"The option \"{option}\" isn't safe.");
+            violations.Add(
+                ArgumentErrors.InvalidValue, argument,
+                $"The option \"{option}\" isn't safe.",
+                cause: "If the NFS server is slow for a minute, such a mount loses writes that Redis has "
+                    + "acknowledged.",
+                remedy: "Use the option hard, which waits for the NFS server.");
         }
         else if (option == "ro")
         {

@@ -82,7 +82,7 @@ internal static class RingValidation
             if (shard < 0 || shard >= pool.Shards)
             {
                 violations.Add(
-                    ArgumentErrors.OutOfRange, $"{prefix}Weights", $"There is no shard {shard}.",
+                    ArgumentErrors.InvalidValue, $"{prefix}Weights", $"There is no shard {shard}.",
                     remedy: $"Name shards from 0 to {pool.Shards - 1}.");
             }
 

@@ -154,7 +154,7 @@ internal static class ZookeeperValidation
             else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n', '\\') >= 0)
             {
                 violations.Add(
-                    ArgumentErrors.Malformed, $"Config[\"{key}\"]",
+                    ArgumentErrors.InvalidValue, $"Config[\"{key}\"]",
                     "The value is empty, or has a backslash or several lines.",
                     remedy: "Write the value on one line, without a backslash.");
             }

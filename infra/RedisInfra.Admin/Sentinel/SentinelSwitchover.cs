@@ -65,8 +65,11 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
         var reason = exception is OperationCanceledException
             ? StoppedException.Explain("it was cancelled")
             : StoppedException.Explain(exception);
-        var stopped = SentinelErrors.SwitchoverStopped.At(
-            $"master \"{set.MasterName}\"", $"The switchover stopped. {reason}", cause: state);
+        var stopped = ServerErrors.ChangeStopped.At(
+            $"master \"{set.MasterName}\"",
+            $"The switchover stopped. {reason}",
+            cause: state,
+            remedy: "Check the set with redisinfra status, and run up again.");
         return new SentinelStoppedException([stopped], exception);
     }
 
@@ -165,10 +168,11 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
         }, cancellationToken);
         if (isSettled)
             return;
-        var stopped = SentinelErrors.SwitchoverStopped.At(
+        var stopped = ServerErrors.ChangeStopped.At(
             $"master \"{before.MasterName}\"",
             $"{promoted} was promoted, but not all servers follow it after {_options.Settling.TotalSeconds:0} s.",
-            cause: problems.Count > 0 ? "The following errors say why." : "The old master's link isn't up.");
+            cause: problems.Count > 0 ? "The following errors say why." : "The old master's link isn't up.",
+            remedy: "Check the set with redisinfra status, and run up again.");
         throw new SentinelStoppedException([stopped, .. problems]);
     }
 

@@ -88,13 +88,6 @@ public static class AgentErrors
         Cause: "Arrays, the keys of modules, and single elements of other keys can't be sent in pieces.",
         Remedy: "Raise the setting that the message names, and run up again. You can lower it after the restore.");
 
-    public static readonly DiagnosticDescriptor DataDamaged = new(
-        "RI7075",
-        Text: "A file of a backup has the right checksum, but a value in it is damaged, or keys are missing.",
-        Cause: "",
-        Remedy: "Choose another backup, or remove the damaged key from a copy of the file: see "
-            + "docs/how-to/backups.md#when-a-test-fails.");
-
     public static readonly DiagnosticDescriptor BackupDoesNotFit = new(
         "RI7076",
         Text: "A test restore has found that a backup can't be restored into the deployment as it is declared now.",

@@ -120,7 +120,7 @@ internal sealed class BackupDownload(string parent)
             throw Refusal(exception.Message.TrimEnd('.'));
         }
 
-        DiagnosticException Refusal(string why) => new(BackupErrors.InvalidArgument.At(
+        DiagnosticException Refusal(string why) => new(CommandLineErrors.InvalidOption.At(
             folder, $"The folder can't be created: {why}.", remedy: "Choose another folder with --to."));
     }
 }

@@ -99,13 +99,14 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
             return only;
         if (records is [])
         {
-            throw new DiagnosticException(BackupErrors.InvalidArgument.At(
+            throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                 "backup", "No deployment of this stack has backups.", remedy: "Declare backups, and run up."));
         }
 
         var text = name is null ? "Several deployments have backups." : $"\"{name}\" has no backups.";
         var names = string.Join(", ", records.Select(record => record.Name));
-        throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
+        throw new DiagnosticException(
+            CommandLineErrors.InvalidOption.At("backup", text, remedy: $"Name one of {names}."));
     }
 
     /// <summary>Whether a command may have changed which backups are held.</summary>

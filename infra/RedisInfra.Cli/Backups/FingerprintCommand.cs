@@ -46,6 +46,9 @@ internal static class FingerprintCommand
         }
 
         static DiagnosticException Refusal(string text) =>
-            new(BackupErrors.NoKeyGiven.At("backup fingerprint", text));
+            new(CommandLineErrors.InvalidOption.At(
+                "backup fingerprint",
+                text,
+                remedy: "Name a file that has only the key, or pipe the key into the command."));
     }
 }

@@ -81,7 +81,7 @@ internal sealed class ClusterSession : IAsyncDisposable
         if (!cluster.Problems.IsEmpty || masters >= DesiredCluster.MinShards)
             return cluster.Problems;
 
-        var refusal = CommandLineErrors.TooFewMasters.At(
+        var refusal = ClusterErrors.TooFewMasters.At(
             $"Redis Cluster at {cluster.Name}", $"The cluster has {Amounts.Count(masters, "master")}.",
             remedy: "Name members of a complete cluster, or create one with `redisinfra cluster create`.");
         return [refusal];

@@ -44,7 +44,7 @@ internal static class LeavingChoice
         var masters = cluster.Shards.Count(shard => shard.Any(member => !leaving.Contains(member.Name)));
         if (masters < DesiredCluster.MinShards)
         {
-            findings.Add(CommandLineErrors.TooFewMasters.At(
+            findings.Add(ClusterErrors.TooFewMasters.At(
                 "--leaving", $"{Amounts.Count(masters, "master")} would remain."));
             return null;
         }

@@ -45,7 +45,7 @@ internal static class ShardChoice
         if (staying.Count < DesiredCluster.MinShards)
         {
             var option = leavingShards.Count > 0 ? "--leaving" : "--nodes";
-            findings.Add(CommandLineErrors.TooFewMasters.At(
+            findings.Add(ClusterErrors.TooFewMasters.At(
                 option, $"{Amounts.Count(staying.Count, "master")} would remain."));
             return null;
         }

@@ -80,7 +80,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
             .Intersect(parsed.GetResult(_command)?.Tokens ?? [], ReferenceEqualityComparer.Instance);
         if (early.FirstOrDefault() is Token word)
         {
-            yield return CommandLineErrors.OptionsDontFit.At(
+            yield return CommandLineErrors.InvalidOption.At(
                 word.Value.Split('=')[0], "This word stands before --, and isn't an option of connect.",
                 remedy: "Write a command after --, as in: redisinfra connect NAME -- GET key.");
         }
@@ -88,14 +88,14 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         var hasNamespace = parsed.GetValue(_namespace) is not null;
         if (hasNamespace && parsed.GetValue(_stack) is not null)
         {
-            yield return CommandLineErrors.OptionsDontFit.At(
+            yield return CommandLineErrors.InvalidOption.At(
                 "--stack", "--namespace is set, too, although a stack names its own namespace.",
                 remedy: "Remove one of the two options.");
         }
 
         if (!hasNamespace && parsed.GetValue(_context) is not null)
         {
-            yield return CommandLineErrors.OptionsDontFit.At(
+            yield return CommandLineErrors.InvalidOption.At(
                 "--context", "This option needs --namespace, because a stack names its own cluster.",
                 remedy: "Add --namespace.");
         }
@@ -114,7 +114,10 @@ internal sealed class ConnectCommand(IAnsiConsole console)
             return only.Location;
 
         var names = records.Locations.Select(deployment => deployment.Name).Order(StringComparer.Ordinal);
-        throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
-            name, StackRecords.DescribeUnknown(name, [.. names])));
+        throw new DiagnosticException(CommandLineErrors.UnknownName.At(
+            name,
+            StackRecords.DescribeUnknown(name, [.. names]),
+            remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or `redisinfra "
+                + "connect --namespace`, or deploy it with `up`."));
     }
 }

@@ -29,7 +29,7 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         var podsByKind = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
         if (podsByKind[Zookeeper].FirstOrDefault() is { } server)
         {
-            throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
+            throw new DiagnosticException(CommandLineErrors.UnknownName.At(
                 Name, "This is a ZooKeeper ensemble, and connect only speaks the protocol of Redis.",
                 remedy: $"Run `kubectl port-forward --namespace {@namespace} {server.Name()} 2181`, and connect with "
                     + "zkCli.sh."));
@@ -40,8 +40,11 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         List<V1Pod> pods = [.. podsByKind[hasProxies ? Twemproxy : Redis]];
         if (pods.Count == 0 && (Pod is null || podsByKind.Count == 0))
         {
-            throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
-                Name, $"The namespace {@namespace} has no servers or proxies of this deployment."));
+            throw new DiagnosticException(CommandLineErrors.UnknownName.At(
+                Name,
+                $"The namespace {@namespace} has no servers or proxies of this deployment.",
+                remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or "
+                    + "`redisinfra connect --namespace`, or deploy it with `up`."));
         }
 
         if (Pod is not null)

@@ -46,7 +46,7 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
             // The preview has written the values of --config into the stack file.
             RequireConfiguration(saved, run);
             if (Mismatch(saved, preview) is { } mismatch)
-                throw new DiagnosticException(ServerErrors.OtherPlan.At(Followed, mismatch));
+                throw new DiagnosticException(ServerErrors.PlanUnusable.At(Followed, mismatch));
             return;
         }
 
@@ -98,7 +98,7 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
     {
         if (saved.Configuration is not null && saved.Configuration != DigestOfConfiguration(run))
         {
-            throw new DiagnosticException(ServerErrors.OtherPlan.At(
+            throw new DiagnosticException(ServerErrors.PlanUnusable.At(
                 Followed!, "The stack's configuration has changed since the plan was saved."));
         }
     }
@@ -118,7 +118,7 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new DiagnosticException(
-                ServerErrors.PlanUnreadable.At(path, $"The file can't be written: {exception.Message}"));
+                ServerErrors.PlanUnusable.At(path, $"The file can't be written: {exception.Message}"));
         }
     }
 }

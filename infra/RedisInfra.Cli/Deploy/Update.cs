@@ -74,7 +74,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     {
         if ((Review.IsAsked || Plan.Followed is not null) && SkipsPreview)
         {
-            throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+            throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                 "--skip-preview", "--fail-on, --markdown and a saved plan need the preview.",
                 remedy: "Remove one of the options."));
         }
@@ -160,7 +160,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         if (limit is null || review.NeedPreflight.Count == 0)
             return;
 
-        throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+        throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
             limit,
             $"This option can skip the check of changes by hand. In {Amounts.List(review.NeedPreflight)}, reverting "
             + "such a change may lose writes, or that couldn't be checked.",

@@ -33,7 +33,7 @@ internal sealed class FailoverCommand(IAnsiConsole console)
         // In Redis, FAILOVER is the name of a switchover. Nobody who means that should get this command by mistake.
         if (!parsed.GetValue(_lost))
         {
-            throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+            throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                 "--lost", "This command is only for masters whose machines are off, and can lose their last writes.",
                 remedy: "To replace a master that runs, use `redisinfra switchover`. Otherwise add --lost."));
         }

@@ -34,7 +34,11 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         // The questions may have been open for minutes, in which a machine may have returned.
         var plan = await ReadAsync(cancellationToken);
         if (!plan.Machines.SequenceEqual(shown.Machines) || !plan.Summaries.SequenceEqual(shown.Summaries))
-            throw new DiagnosticException(PlacementErrors.PlanChanged.At(deployment.Name));
+        {
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                deployment.Name, remedy: "Nothing was changed. Run the command again."));
+        }
+
         await approval.RequireOffAsync(plan.Census, plan.Machines, cancellationToken);
 
         var isClusterDone = plan.Cluster is null || await RecoverClusterAsync(plan, plan.Cluster, cancellationToken);
@@ -51,7 +55,15 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         var members = cluster?.Views.Views.Select(view => view.Member.Name) ?? [];
         List<string> pods = [.. members, .. sets.SelectMany(set => set.Declared.AllPods)];
         if (pods.Count == 0)
-            throw new DiagnosticException(PlacementErrors.NothingToPromote.At(deployment.Name));
+        {
+            throw new DiagnosticException(PlacementErrors.NothingToPromote.At(
+                deployment.Name,
+                "The deployment has no Redis replica that could be promoted.",
+                cause: "It is a standalone server, a pool without replicas, or a ZooKeeper ensemble, which elects "
+                    + "its leader by itself, and only with a majority.",
+                remedy: "If a node is down, bring it back. If it is gone for good, run `redisinfra replace-node`, "
+                    + "which says what would be lost."));
+        }
 
         var census = await deployment.ReadCensusAsync(observation, cancellationToken);
         var lost = census.FindLost(pods, observation);
@@ -72,7 +84,7 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
             console.WriteLine("Raise the epochs of all masters, so that no member that returns gets slots back.");
         if (situation.Cluster is { Unserved.IsEmpty: false } cluster)
         {
-            console.WriteLine($"{PlacementErrors.NoCopyLeft.At($"slots {cluster.Unserved}")}");
+            console.WriteLine($"{PlacementErrors.NothingToPromote.At($"slots {cluster.Unserved}")}");
             console.WriteLine(
                 "Unless cluster-require-full-coverage is no, all shards stay down until these slots have a master. If "
                 + "you will bring a lost machine back for that, promotions now can lose its writes needlessly.");
@@ -81,7 +93,7 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         foreach (var set in situation.Sets)
         {
             if (!set.HasCopy)
-                console.WriteLine($"{PlacementErrors.NoCopyLeft.At(set.Name)}");
+                console.WriteLine($"{PlacementErrors.NothingToPromote.At(set.Name)}");
             else if (set.Candidates.IsEmpty)
                 console.WriteLine($"{set.Name}: the master stays, and no longer waits for the lost pods.");
             else

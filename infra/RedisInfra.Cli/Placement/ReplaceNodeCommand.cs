@@ -112,7 +112,11 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         // The questions may have been open for minutes, in which the node may have returned, or a copy may have failed.
         var plans = await PlanAsync(replacers, cancellationToken);
         if (plans.SelectMany(plan => plan.Pods).Select(Identify).Except(steps.Select(Identify)).Any())
-            throw new DiagnosticException(PlacementErrors.PlanChanged.At($"node {node}"));
+        {
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                $"node {node}", remedy: "Nothing was changed. Run the command again."));
+        }
+
         foreach (var plan in plans)
             await approval.RequireOffAsync(plan.Census, [node], cancellationToken);
 

@@ -27,7 +27,10 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
         var plan = ManualSwitchover.Plan(
             deployment.Name, await deployment.ObserveAsync(cancellationToken), shown.Replica);
         if (plan.Master != shown.Master)
-            throw new DiagnosticException(PlacementErrors.PlanChanged.At(deployment.Name));
+        {
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                deployment.Name, remedy: "Nothing was changed. Run the command again."));
+        }
 
         // The hold comes first, so that no agent makes a switchover of its own at the same time.
         if (plan.Topology is ObservedTopology.RedisCluster)

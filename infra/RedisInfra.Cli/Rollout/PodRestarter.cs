@@ -36,7 +36,13 @@ internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSe
             ? await client.GetAsync<V1StatefulSet>(settings.Namespace, name, cancellationToken)
             : null;
         if (set is not null && StuckPods.IsOutdated(pod, set))
-            return RolloutErrors.RestartAppliesChange.At(observed.Name);
+        {
+            return HealthErrors.UpdateUnfinished.At(
+                observed.Name,
+                "The pod's StatefulSet has a newer pod template than the pod.",
+                cause: "A restart would apply that change, and only an update checks a change against the data.",
+                remedy: "Wait for the running update, or run `redisinfra up`, which restarts the pod.");
+        }
 
         if (!observed.IsDataServer)
         {

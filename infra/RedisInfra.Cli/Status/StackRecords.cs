@@ -45,7 +45,7 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
     {
         if (Deployments.Where(deployment => deployment.Name == name).ToList() is [var only])
             return only;
-        throw new DiagnosticException(PlacementErrors.UnknownDeployment.At(
+        throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name, DescribeUnknown(name, [.. Deployments.Select(deployment => deployment.Name)]),
             remedy: "Correct the name, or select another stack with --stack."));
     }

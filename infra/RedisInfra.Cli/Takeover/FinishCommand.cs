@@ -56,7 +56,11 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         }
         catch (Exception failure) when (failure is KubeException or IOException or TimeoutException)
         {
-            var interrupted = FinishErrors.Interrupted.At(deployment.Name, cause: StoppedException.Explain(failure));
+            var interrupted = ServerErrors.ChangeStopped.At(
+                deployment.Name,
+                "The removal of the old installation has stopped half way.",
+                cause: StoppedException.Explain(failure),
+                remedy: "Correct the cause, and run the command again: it continues.");
             throw new IOException($"{interrupted}", failure);
         }
 

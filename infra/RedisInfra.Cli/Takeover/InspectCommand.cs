@@ -68,7 +68,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
             var name = parsed.GetValue(_name) ?? "store";
             if (access.Directory.NameConflict(name, proposal.Source) is { } conflict)
             {
-                throw new DiagnosticException(KubernetesErrors.LabelConflict.At(
+                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
                     "--name", $"The new deployment can't be called {name}: {conflict}.",
                     cause: "Clients could reach the wrong installation.", remedy: "Choose another name with --name."));
             }

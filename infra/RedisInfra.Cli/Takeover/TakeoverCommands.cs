@@ -29,7 +29,10 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
             console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
         var deployment = records.Find(parsed.GetRequiredValue(Name));
         var takeover = deployment.FindTakeover()
-            ?? throw new DiagnosticException(TakeoverErrors.NoTakeover.At(deployment.Name));
+            ?? throw new DiagnosticException(CommandLineErrors.UnknownName.At(
+                deployment.Name,
+                "The deployment has no takeover in the stack's state.",
+                remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients."));
         await Target.ShowAsync(console, [deployment.Location], cancellationToken);
         return (deployment, takeover);
     }

@@ -87,7 +87,7 @@ internal sealed class TopCommand(IAnsiConsole console)
             throw new DiagnosticException([.. redis.Select(stopped => StopErrors.Stopped.At(stopped.Name))]);
 
         var text = name is null ? "The stack has no Redis." : "This is a ZooKeeper ensemble, and top only reads Redis.";
-        throw new DiagnosticException(PlacementErrors.UnknownDeployment.At(
+        throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name ?? "top", text, remedy: "`redisinfra status` shows the deployments of the stack."));
     }
 }

@@ -51,9 +51,10 @@ public static class SharedErrors
 
     public static readonly DiagnosticDescriptor FileDamaged = new(
         "RI7017",
-        Text: "A file of a backup is missing or damaged, or its download broke off.",
+        Text: "A file of a backup is missing, is damaged or lacks keys, or its download broke off.",
         Cause: "",
-        Remedy: "Try again. If that fails too, choose another backup, or upload a plain RDB file again.");
+        Remedy: "Repeat a failed download, or the upload of a plain RDB file. Otherwise choose another backup: see "
+            + "docs/how-to/backups.md#when-a-test-fails.");
 
     public static readonly DiagnosticDescriptor KeysDoNotFit = new(
         "RI7018",

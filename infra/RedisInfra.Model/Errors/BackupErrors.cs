@@ -20,22 +20,10 @@ public static class BackupErrors
         Remedy: "Run redisinfra backup run, or redisinfra backup verify for the tests: it tries now, and says why it "
             + "fails.");
 
-    public static readonly DiagnosticDescriptor InvalidArgument = new(
-        "RI7013",
-        Text: "A backup command doesn't know which deployment is meant, or can't create the folder for a download.",
-        Cause: "",
-        Remedy: "Name a deployment that has backups, and a new folder for `redisinfra backup download --to`.");
-
     public static readonly DiagnosticDescriptor ImageUnavailable = new(
         "RI7091",
         Text: "An image of a Job for a backup or a restore can't be pulled.",
         Cause: "",
         Remedy: "Set the setting that the message names to a copy of the image in a registry that works, or correct "
             + "pod.pullSecrets.");
-
-    public static readonly DiagnosticDescriptor NoKeyGiven = new(
-        "RI7051",
-        Text: "The key whose fingerprint should be computed is empty, or its file can't be read.",
-        Cause: "",
-        Remedy: "Name a file that has only the key, or pipe the key into the command.");
 }

@@ -19,19 +19,13 @@ public static class ClusterErrors
         Remedy: "Declare all members of the cluster. If a declared member belongs to another cluster, it has to start "
             + "over: see docs/how-to/delete-data.md#reset-a-member.");
 
-    public static readonly DiagnosticDescriptor TwoClusters = new(
+    public static readonly DiagnosticDescriptor MemberCannotRejoin = new(
         "RI3012",
-        Text: "Two members own the same slots.",
-        Cause: "One of them isn't known to the cluster of the other, so they are parts of two clusters.",
-        Remedy: "One of the two members has to rejoin without its data. Check that member's keys first: see "
+        Text: "A member can't rejoin the cluster with its data: it claims the slots of another member, or it is a "
+            + "replica whose master is gone.",
+        Cause: "",
+        Remedy: "The member may have the only copy of some keys. Stop its clients, and check its keys first: see "
             + "docs/how-to/delete-data.md#reset-a-member.");
-
-    public static readonly DiagnosticDescriptor MemberHasKeys = new(
-        "RI3013",
-        Text: "A member has keys, although it owns no slots in a fully formed cluster.",
-        Cause: "The change would delete these keys, or mix them with others.",
-        Remedy: "After a takeover, remove the old deployment. Otherwise repair the member's own cluster first, or "
-            + "check its keys: see docs/how-to/delete-data.md#empty-a-server.");
 
     public static readonly DiagnosticDescriptor WrongShardCount = new(
         "RI3014",
@@ -70,7 +64,7 @@ public static class ClusterErrors
 
     public static readonly DiagnosticDescriptor TooFewMasters = new(
         "RI3201",
-        Text: "Fewer than 3 masters would own slots.",
+        Text: "The cluster has fewer than 3 masters with slots, or fewer would remain.",
         Cause: "A Redis Cluster needs at least 3 masters to elect a new one.",
         Remedy: "Keep 3 or more shards with slots.");
 
@@ -124,26 +118,14 @@ public static class ClusterErrors
             + "servers more memory.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor MemoryNotLocated = new(
-        "RI3225",
-        Text: "The keys that were sampled don't explain all memory of a master.",
-        Cause: "The plan assumes that this memory is spread over all keys. If it is in a few large keys, the "
-            + "estimates are wrong, and the shards may stay unevenly filled.",
-        Remedy: "Look for large keys with redis-cli --memkeys, and allow MEMORY USAGE and SCAN for the user.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor MemoryUnknown = new(
-        "RI3226",
-        Text: "The memory of a member that gets slots isn't known.",
-        Cause: "The moved keys may not fit.",
-        Remedy: "Allow INFO and CONFIG GET for the configured user.",
+        "RI3225",
+        Text: "The memory of a member isn't known, or the sampled keys don't explain it, so the estimates of the "
+            + "plan may be wrong.",
+        Cause: "",
+        Remedy: "Allow INFO, CONFIG GET, MEMORY USAGE and SCAN for the user, and look for large keys with redis-cli "
+            + "--memkeys.",
         Severity.Warning);
-
-    public static readonly DiagnosticDescriptor ForeignMove = new(
-        "RI3252",
-        Text: "Another program, or a server itself, is already moving slots.",
-        Cause: "Two moves at the same time can undo each other, or lose keys.",
-        Remedy: "Wait until that move has finished, or stop it, and run the command again.");
 
     public static readonly DiagnosticDescriptor StrandedKeys = new(
         "RI3256",
@@ -175,38 +157,12 @@ public static class ClusterErrors
         Remedy: "Check each of these keys: only your applications know whether it should still exist. Running the "
             + "command again continues the move.");
 
-    public static readonly DiagnosticDescriptor LeavingOwnerUnreachable = new(
-        "RI3302",
-        Text: "A member that is being removed owns slots and is unreachable.",
-        Cause: "Only the owner can move its slots, and it has no replica that could be promoted.",
-        Remedy: "Start that member again and run up. The member is removed when its slots have moved.");
-
-    public static readonly DiagnosticDescriptor OpenSlotsBeforeSwitchover = new(
-        "RI3307",
-        Text: "A master needs a switchover while it has open slots.",
-        Cause: "The replica that is promoted wouldn't know about them.",
-        Remedy: "Finish the interrupted move with redisinfra cluster repair, and run the command again.");
-
-    public static readonly DiagnosticDescriptor MemberChangesShard = new(
-        "RI3310",
-        Text: "Some members would move to another shard.",
-        Cause: "A member must stay in its shard while it has data.",
-        Remedy: "Roll back the change. To group the members differently, declare a new cluster, and copy the keys "
-            + "into it with takeOver.");
-
     public static readonly DiagnosticDescriptor RemovedWhileUnreachable = new(
         "RI3314",
         Text: "Members were removed while they were unreachable.",
         Cause: "Their disks still have data.",
         Remedy: "Nothing needs to be done: a member that starts from such a disk is checked first.",
         Severity.Warning);
-
-    public static readonly DiagnosticDescriptor ForgottenOwner = new(
-        "RI3316",
-        Text: "A removed replica was promoted while the cluster was forgetting it.",
-        Cause: "Clients may have written both to this member and to the cluster's owner of its slots.",
-        Remedy: "Stop its clients, and copy the keys that are newer there to the cluster. Then see "
-            + "docs/how-to/delete-data.md#reset-a-member.");
 
     public static readonly DiagnosticDescriptor SlotsClaimedTwice = new(
         "RI3403",
@@ -221,17 +177,4 @@ public static class ClusterErrors
         Text: "A member has to be introduced to another member of the cluster.",
         Cause: "No member reports its IP address, which CLUSTER MEET needs.",
         Remedy: "Run CLUSTER MEET by hand.");
-
-    public static readonly DiagnosticDescriptor OrphanedReplica = new(
-        "RI3406",
-        Text: "A replica whose master is gone has keys or functions of its own.",
-        Cause: "Following another master would delete them, and they may not exist anywhere else.",
-        Remedy: "Check its keys first: see docs/how-to/delete-data.md#reset-a-member.");
-
-    public static readonly DiagnosticDescriptor UnlimitedReplicaValidity = new(
-        "RI3550",
-        Text: "The setting cluster-replica-validity-factor is 0, or so large that it is no limit.",
-        Cause: "Without a limit, a replica that has never copied its master could be promoted, which deletes the keys "
-            + "of the shard.",
-        Remedy: "Remove the setting, or use a number from 1 to 100000.");
 }

@@ -20,15 +20,9 @@ public static class CommandLineErrors
 
     public static readonly DiagnosticDescriptor InvalidOption = new(
         "RI6031",
-        Text: "The value of an option is invalid.",
+        Text: "An option or an argument of the command is invalid or missing, or two options exclude each other.",
         Cause: "",
-        Remedy: "Correct the value.");
-
-    public static readonly DiagnosticDescriptor OptionsDontFit = new(
-        "RI6036",
-        Text: "An option is missing, or two options exclude each other.",
-        Cause: "",
-        Remedy: "Add the missing option, or remove one of the two.");
+        Remedy: "Correct the command as the message says.");
 
     public static readonly DiagnosticDescriptor DifferentClusters = new(
         "RI6041",
@@ -48,12 +42,6 @@ public static class CommandLineErrors
         Cause: "The command needs an answer from every member.",
         Remedy: "Start the member, or give its new address if it has moved. If it is down for good and owns no slots, "
             + "the message says how to leave it out.");
-
-    public static readonly DiagnosticDescriptor TooFewMasters = new(
-        "RI6044",
-        Text: "The cluster has fewer than 3 masters, or fewer would remain.",
-        Cause: "A Redis Cluster needs 3 masters to elect a new one.",
-        Remedy: "Name members of a complete cluster, and keep at least 3 masters.");
 
     public static readonly DiagnosticDescriptor NeedsConfirmation = new(
         "RI6046",
@@ -107,12 +95,11 @@ public static class CommandLineErrors
             + "server, or from Valkey.",
         Remedy: "Read the server's log. If the image or a setting has changed, roll that change back, and run `up`.");
 
-    public static readonly DiagnosticDescriptor NothingToConnectTo = new(
+    public static readonly DiagnosticDescriptor UnknownName = new(
         "RI6070",
-        Text: "`connect` found no deployment with this name that speaks the protocol of Redis, or found several.",
+        Text: "The command doesn't name exactly one deployment, shard or pod that it can work on.",
         Cause: "",
-        Remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or "
-            + "`redisinfra connect --namespace`, or deploy it with `up`.");
+        Remedy: "Correct the name, or select another stack. `redisinfra status` shows the deployments and their pods.");
 
     public static readonly DiagnosticDescriptor NoSingleMaster = new(
         "RI6073",

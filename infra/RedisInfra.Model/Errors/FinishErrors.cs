@@ -24,10 +24,4 @@ public static class FinishErrors
         Cause: "The workload would be created again.",
         Remedy: "Protect the switched Services, and then take Redis out of the place where it is declared: see "
             + "docs/how-to/delete-data.md#remove-the-old-servers-of-a-takeover.");
-
-    public static readonly DiagnosticDescriptor Interrupted = new(
-        "RI8048",
-        Text: "The removal of the old installation has stopped half way.",
-        Cause: "",
-        Remedy: "Correct the cause, and run the command again: it continues.");
 }

@@ -20,7 +20,7 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor WorkloadScaled = new(
         "RI4903",
-        Text: "A workload was scaled by hand.",
+        Text: "A workload was scaled by hand, or has a pod that isn't declared.",
         Cause: "",
         Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that. To keep the new size, declare it "
             + "first.");
@@ -96,12 +96,6 @@ public static class HealthErrors
         Remedy: "Leave the pod running, and don't drain its node, until you have a backup or a copy of its data. If "
             + "you have undone an edit of a mount, put that edit back. See docs/explanation/health.md.");
 
-    public static readonly DiagnosticDescriptor SurplusPod = new(
-        "RI4920",
-        Text: "The pod isn't declared: its workload was scaled by hand.",
-        Cause: "It has no data of its own.",
-        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which removes it.");
-
     public static readonly DiagnosticDescriptor SurplusServer = new(
         "RI4921",
         Text: "The workload was scaled by hand, and this server may have writes that no other server has.",
@@ -169,11 +163,12 @@ public static class HealthErrors
         Cause: "",
         Remedy: "If the pod stays unready, see kubectl describe pod and the log of the pod's agent container.");
 
-    public static readonly DiagnosticDescriptor CertificateExpired = new(
+    public static readonly DiagnosticDescriptor CertificateInvalid = new(
         "RI4940",
-        Text: "A certificate has expired, or isn't valid yet.",
-        Cause: "Clients and servers refuse new TLS connections.",
-        Remedy: "Renew the certificate: see docs/how-to/tls.md. Running pods load it without a restart.");
+        Text: "A certificate has expired, isn't valid yet, is for other names, or is from another CA than the one "
+            + "that clients get.",
+        Cause: "Clients and servers that verify it refuse new TLS connections.",
+        Remedy: "Renew or replace the certificate: see docs/how-to/tls.md. Running pods load it without a restart.");
 
     public static readonly DiagnosticDescriptor CertificateExpires = new(
         "RI4941",
@@ -185,12 +180,6 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor DiskFull = new(
         "RI4942",
-        Text: "The volume of a server is full.",
-        Cause: "",
-        Remedy: "Declare a larger size for the storage, and run `redisinfra up`.");
-
-    public static readonly DiagnosticDescriptor DiskNearlyFull = new(
-        "RI4943",
         Text: "The volume of a server is 90 % full or more.",
         Cause: "A server with a full volume refuses writes.",
         Remedy: "Declare a larger size for the storage, and run `redisinfra up`.");
@@ -245,13 +234,6 @@ public static class HealthErrors
         Cause: "A crash would lose all its keys.",
         Remedy: "Make the server write them again: run BGREWRITEAOF, or BGSAVE if it has no AOF.");
 
-    public static readonly DiagnosticDescriptor CertificateRefused = new(
-        "RI4952",
-        Text: "The certificate of the servers is for other names, or from another CA than the one that clients get.",
-        Cause: "Clients that verify it can't connect.",
-        Remedy: "If the certificate is your own or from an issuer, see docs/how-to/tls.md. Otherwise run "
-            + "`redisinfra up`, which restores the generated certificate.");
-
     public static readonly DiagnosticDescriptor ReplicaDiffers = new(
         "RI4953",
         Text: "A replica has a different number of keys than its master, and its lag doesn't explain that.",
@@ -294,15 +276,10 @@ public static class HealthErrors
         Remedy: "Request less data in one pipeline, or declare more memory for the pool: see "
             + "docs/reference/twemproxy.md.");
 
-    public static readonly DiagnosticDescriptor MajorityLost = new(
-        "RI4960",
-        Text: "The servers that elect a master or a leader have no majority.",
-        Cause: "",
-        Remedy: "Bring back the pods that the other findings name.");
-
     public static readonly DiagnosticDescriptor NotServing = new(
         "RI4961",
-        Text: "Some keys are unavailable, because none of the servers that hold them is working.",
+        Text: "Some keys are unavailable because none of their servers is working, or the servers that elect a "
+            + "master or a leader have no majority.",
         Cause: "",
         Remedy: "Bring back the pods that the other findings name.");
 
@@ -323,12 +300,6 @@ public static class HealthErrors
         Text: "Kubernetes objects couldn't be read.",
         Cause: "",
         Remedy: "Correct the reason, and check again.");
-
-    public static readonly DiagnosticDescriptor PermissionMissing = new(
-        "RI4972",
-        Text: "Kubernetes objects couldn't be read, because an RBAC permission is missing.",
-        Cause: "",
-        Remedy: "Ask for that permission: see docs/how-to/production.md.");
 
     public static readonly DiagnosticDescriptor DeclaredRisk = new(
         "RI4980",

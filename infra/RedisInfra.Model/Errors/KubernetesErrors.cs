@@ -33,7 +33,7 @@ public static class KubernetesErrors
         "RI4007",
         Text: "The user lacks an RBAC permission.",
         Cause: "",
-        Remedy: "Ask the cluster's administrator for a Role with the missing permissions.");
+        Remedy: "Ask the cluster's administrator for the missing permissions: see docs/how-to/production.md.");
 
     public static readonly DiagnosticDescriptor MissingFeature = new(
         "RI4008",
@@ -103,9 +103,11 @@ public static class KubernetesErrors
 
     public static readonly DiagnosticDescriptor ForeignObject = new(
         "RI4613",
-        Text: "An object that the deployment needs already exists, and belongs to something else.",
+        Text: "An object that belongs to something else, such as a Helm release, has a name that the deployment "
+            + "needs, has the labels of the deployment's pods, or would select these pods.",
         Cause: "",
-        Remedy: "Give the deployment another name or namespace.");
+        Remedy: "Give a new deployment another name or namespace. If the deployment already runs, keep its name, and "
+            + "find out who owns the other object.");
 
     public static readonly DiagnosticDescriptor RequestFailed = new(
         "RI4614",
@@ -142,12 +144,4 @@ public static class KubernetesErrors
         Cause: "",
         Remedy: "Check that nothing uses these objects: see docs/how-to/delete-data.md#delete-leftover-objects.",
         Severity.Warning);
-
-    public static readonly DiagnosticDescriptor LabelConflict = new(
-        "RI4720",
-        Text: "An object that RedisInfra didn't create has the labels of the deployment's pods, or would select "
-            + "these pods.",
-        Cause: "Clients could reach the wrong installation. A Helm release with the same name is enough for that.",
-        Remedy: "Give a new deployment another name, namespace or pod.labels. If the deployment already runs, rename "
-            + "the other installation.");
 }

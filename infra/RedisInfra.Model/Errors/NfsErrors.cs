@@ -5,12 +5,6 @@ namespace RedisInfra.Model.Errors;
 /// <summary>Errors about storage on NFS.</summary>
 public static class NfsErrors
 {
-    public static readonly DiagnosticDescriptor SoftMount = new(
-        "RI2603",
-        Text: "The mount options contain soft or softerr.",
-        Cause: "If the NFS server is slow for a minute, such a mount loses writes that Redis has acknowledged.",
-        Remedy: "Use the option hard, which waits for the NFS server.");
-
     public static readonly DiagnosticDescriptor MountFailed = new(
         "RI2622",
         Text: "A test pod can't mount an NFS export, or the folder of a member.",

@@ -74,33 +74,13 @@ public static class PlacementErrors
         Cause: "The members haven't agreed on the last failover or slot move yet.",
         Remedy: "Run the command again in a minute.");
 
-    public static readonly DiagnosticDescriptor NoCopyLeft = new(
+    public static readonly DiagnosticDescriptor NothingToPromote = new(
         "RI5155",
         Text: "A lost master has no replica that answers and has a copy of its data.",
         Cause: "A replica that has started without keys, and hasn't copied its master since, is never promoted, "
             + "because the old master would lose its keys by replicating it after its return.",
         Remedy: "Bring back a member of that shard. If its node is gone for good, run `redisinfra replace-node`, "
             + "which says what would be lost.");
-
-    public static readonly DiagnosticDescriptor NothingToPromote = new(
-        "RI5156",
-        Text: "The deployment has no Redis replica that could be promoted.",
-        Cause: "It is a standalone server, a pool without replicas, or a ZooKeeper ensemble, which elects its leader "
-            + "by itself, and only with a majority.",
-        Remedy: "If a node is down, bring it back. If it is gone for good, run `redisinfra replace-node`, which says "
-            + "what would be lost.");
-
-    public static readonly DiagnosticDescriptor NoShardChosen = new(
-        "RI5157",
-        Text: "The command doesn't name a shard that has a master.",
-        Cause: "",
-        Remedy: "Name the replica to promote, or the master to relieve. `redisinfra status` shows the roles.");
-
-    public static readonly DiagnosticDescriptor NoCurrentCopy = new(
-        "RI5158",
-        Text: "This master has no replica that is up to date and may be promoted.",
-        Cause: "A replica must be ready, hear its master, have its keys, and have a replica-priority above 0.",
-        Remedy: "Find the reason with `redisinfra status`, and run the command again when the replica has caught up.");
 
     public static readonly DiagnosticDescriptor KeysAreMoving = new(
         "RI5159",
@@ -125,18 +105,6 @@ public static class PlacementErrors
         Text: "The epochs of the masters couldn't be raised, because slots are open or members didn't answer.",
         Cause: "If the lost members have elected a master before they stopped, that master could take its slots back.",
         Remedy: "Keep the lost machines off. Close open slots with `redisinfra up`, and run this command again.");
-
-    public static readonly DiagnosticDescriptor PlanChanged = new(
-        "RI5163",
-        Text: "The deployment has changed since the plan was shown. Nothing was changed.",
-        Cause: "",
-        Remedy: "Run the command again.");
-
-    public static readonly DiagnosticDescriptor UnknownDeployment = new(
-        "RI5164",
-        Text: "The stack has no deployment with this name, or more than one.",
-        Cause: "",
-        Remedy: "Correct the name, or select another stack.");
 
     public static readonly DiagnosticDescriptor PodsLeftOut = new(
         "RI5140",

@@ -26,37 +26,11 @@ public static class RolloutErrors
             + "docs/reference/persistence.md#slow-snapshots.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor StatefulSetMissing = new(
-        "RI4673",
-        Text: "The StatefulSet is in Pulumi's state, but doesn't exist in Kubernetes.",
-        Cause: "Nothing would replace a pod that fails.",
-        Remedy: "Run `redisinfra up --refresh`, or `pulumi up --refresh`, which creates the StatefulSet again. Running "
-            + "pods and their PVCs are kept.");
-
-    public static readonly DiagnosticDescriptor UnknownPod = new(
-        "RI4674",
-        Text: "The deployment has no pod with this name.",
-        Cause: "",
-        Remedy: "Correct the name. `redisinfra status` lists the pods.");
-
     public static readonly DiagnosticDescriptor RestartNotSafe = new(
         "RI4675",
         Text: "It isn't safe to restart a pod now.",
         Cause: "The following findings could make a restart lose data or stop the deployment.",
         Remedy: "Resolve these findings first.");
-
-    public static readonly DiagnosticDescriptor RestartAppliesChange = new(
-        "RI4676",
-        Text: "The pod's StatefulSet has a newer pod template than the pod.",
-        Cause: "A restart would apply that change, and only an update checks a change against the data.",
-        Remedy: "Wait for the running update, or run `redisinfra up`, which restarts the pod.");
-
-    public static readonly DiagnosticDescriptor RestartRisksData = new(
-        "RI4677",
-        Text: "Restarting the pod could lose keys.",
-        Cause: "",
-        Remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the keys up "
-            + "instead, see docs/how-to/delete-data.md#delete-a-pod.");
 
     public static readonly DiagnosticDescriptor SwitchoverFailed = new(
         "RI4678",

@@ -78,43 +78,11 @@ public static class SentinelErrors
         Cause: "The Sentinels may promote it.",
         Remedy: "Restore its link, or stop it and wait until the Sentinels consider it down.");
 
-    public static readonly DiagnosticDescriptor SwitchoverStopped = new(
-        "RI3525",
-        Text: "The switchover from a master that is being removed stopped.",
-        Cause: "The message says which server is the master now.",
-        Remedy: "Check the set with redisinfra status, and run up again.");
-
-    public static readonly DiagnosticDescriptor InvalidQuorum = new(
-        "RI3529",
-        Text: "The declared quorum is less than 2, or not less than the number of Sentinels.",
-        Cause: "",
-        Remedy: "Set the quorum to the majority of the Sentinels.");
-
-    public static readonly DiagnosticDescriptor InvalidMembers = new(
-        "RI3530",
-        Text: "Fewer than 2 servers are declared, or two servers or Sentinels have the same name or address.",
-        Cause: "",
-        Remedy: "Declare two or more separate servers, or use a single server without Sentinel.");
-
     public static readonly DiagnosticDescriptor NameInUse = new(
         "RI3532",
         Text: "A declared Sentinel monitors another set under the same name.",
         Cause: "That master isn't declared, and has no declared replica.",
         Remedy: "Give this set another name, or remove the other set from that Sentinel with SENTINEL REMOVE.");
-
-    public static readonly DiagnosticDescriptor SeveralMastersHaveKeys = new(
-        "RI3534",
-        Text: "Several masters have keys, or a master that no Sentinel knows has keys.",
-        Cause: "A master that becomes a replica loses its keys.",
-        Remedy: "Only one master can keep its keys. Check the others first: see "
-            + "docs/how-to/delete-data.md#empty-a-server.");
-
-    public static readonly DiagnosticDescriptor ReplicaOfAnotherSet = new(
-        "RI3535",
-        Text: "A declared server replicates a server that isn't declared.",
-        Cause: "It has the data of another set.",
-        Remedy: "Declare that server, or detach the replica with REPLICAOF NO ONE. It can only join without keys: see "
-            + "docs/how-to/delete-data.md#empty-a-server.");
 
     public static readonly DiagnosticDescriptor Undeclared = new(
         "RI3536",
@@ -122,10 +90,4 @@ public static class SentinelErrors
         Cause: "Such a Sentinel counts for the majority, and such a server may be promoted.",
         Remedy: "Declare it, or stop it and make the Sentinels forget it. If up has removed it, find out why its pod "
             + "still exists.");
-
-    public static readonly DiagnosticDescriptor InvalidMasterName = new(
-        "RI3548",
-        Text: "The name of the master isn't made of letters, digits, dots, hyphens and underscores.",
-        Cause: "Sentinel refuses other characters, or reads them as a pattern.",
-        Remedy: "Give the master another name.");
 }

@@ -24,6 +24,14 @@ public static class ServerErrors
         Cause: "Each member must be a separate process.",
         Remedy: "Correct the host or the port, and check that each DNS name leads to its own pod.");
 
+    public static readonly DiagnosticDescriptor UnexpectedKeys = new(
+        "RI3013",
+        Text: "A server that would join or leave the deployment has keys of its own, or replicates a server that "
+            + "isn't declared.",
+        Cause: "The change would delete these keys, or mix them with others.",
+        Remedy: "Find out where these keys come from before you change the server: see "
+            + "docs/how-to/delete-data.md#empty-a-server.");
+
     public static readonly DiagnosticDescriptor LittleRedundancy = new(
         "RI3033",
         Text: "A master has too few working replicas.",
@@ -37,13 +45,6 @@ public static class ServerErrors
         Text: "A server doesn't have enough memory for the keys that would move to it.",
         Cause: "It would refuse or evict keys.",
         Remedy: "Give the server more memory, or declare more shards.");
-
-    public static readonly DiagnosticDescriptor InvalidWeight = new(
-        "RI3210",
-        Text: "The weights of the shards can't be used: a weight is so small that its shard would get no slot, or "
-            + "the sum of the weights is too large for twemproxy's distribution modula.",
-        Cause: "",
-        Remedy: "Increase the small weight, or divide all weights by a common factor.");
 
     public static readonly DiagnosticDescriptor ServerTooOld = new(
         "RI3216",
@@ -59,18 +60,18 @@ public static class ServerErrors
 
     public static readonly DiagnosticDescriptor ChangeStopped = new(
         "RI3254",
-        Text: "A change of the topology stopped before it was complete.",
+        Text: "A change stopped before it was complete, such as a move of keys, a switchover, or the removal of old "
+            + "servers.",
         Cause: "Finished steps are kept, and the message says what is left.",
         Remedy: "Remove the cause and run the command again: it continues. If an atomic migration of slots hangs, see "
             + "docs/explanation/moving-slots.md#atomic-migration.");
 
     public static readonly DiagnosticDescriptor AnotherRun = new(
         "RI3255",
-        Text: "Another run of RedisInfra is changing the same servers. Its connections are named redisinfra-move or "
-            + "redisinfra-ring.",
+        Text: "Another run of RedisInfra, another program or a server itself is already changing the same servers. "
+            + "The connections of RedisInfra are named redisinfra-move or redisinfra-ring.",
         Cause: "Two runs at the same time can lose keys.",
-        Remedy: "Wait until the other run has finished, or stop it, and run the command again. If its process no "
-            + "longer exists, close its connection as the message says.");
+        Remedy: "Wait until the other run has finished, or stop it, and run the command again.");
 
     public static readonly DiagnosticDescriptor NoReplicaToPromote = new(
         "RI3305",
@@ -85,29 +86,13 @@ public static class ServerErrors
         Cause: "Only the plan that was shown may run.",
         Remedy: "Preview again, check the new plan, and run it.");
 
-    public static readonly DiagnosticDescriptor PlanUnreadable = new(
+    public static readonly DiagnosticDescriptor PlanUnusable = new(
         "RI3312",
-        Text: "The file of a saved plan can't be read or written, or isn't a plan.",
-        Cause: "",
-        Remedy: "Check the path, and save the plan again with `redisinfra preview --save-plan`.");
-
-    public static readonly DiagnosticDescriptor OtherPlan = new(
-        "RI3313",
-        Text: "The saved plan is for another stack or another declaration, or was carried out already.",
+        Text: "A saved plan can't be read or written, is for another stack or declaration, or was carried out "
+            + "already.",
         Cause: "Only the plan that was shown may run.",
-        Remedy: "Save a new plan with `redisinfra preview --save-plan`, check it, and run it.");
-
-    public static readonly DiagnosticDescriptor InvalidVoterCount = new(
-        "RI3528",
-        Text: "The number of Sentinels or ZooKeeper servers is even, or there are fewer than 3 Sentinels.",
-        Cause: "An even number tolerates no more failures than the next lower odd number.",
-        Remedy: "Declare an odd number, and at least 3 Sentinels.");
-
-    public static readonly DiagnosticDescriptor TooFewReplicasToWrite = new(
-        "RI3531",
-        Text: "The setting min-replicas-to-write is greater than the number of replicas.",
-        Cause: "The master would refuse all writes.",
-        Remedy: "Decrease the setting, or declare more replicas.");
+        Remedy: "Check the path. If it is right, save a new plan with `redisinfra preview --save-plan`, check the "
+            + "plan, and run it.");
 
     public static readonly DiagnosticDescriptor Unreachable = new(
         "RI3540",

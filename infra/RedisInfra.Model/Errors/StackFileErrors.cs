@@ -42,18 +42,13 @@ public static class StackFileErrors
         Cause: "Without this key, `up` would delete everything.",
         Remedy: "Declare a deployment, or write {} for none.");
 
-    public static readonly DiagnosticDescriptor PasswordNotInSecret = new(
-        "RI1140",
-        Text: "The Secret that `passwordSecret` names doesn't have the declared key.",
-        Cause: "",
-        Remedy: "Set `passwordSecret.key` to one of the Secret's keys.");
-
     public static readonly DiagnosticDescriptor PasswordSecretMissing = new(
         "RI1141",
-        Text: "The Secret that `passwordSecret` names doesn't exist.",
+        Text: "The Secret that `passwordSecret` names doesn't exist, or doesn't have the declared key.",
         Cause: "",
-        Remedy: "Create the Secret, or correct its name. A deployment that already runs still has the password in the "
-            + "Secret NAME-auth: set that password as `password`, and only then remove `passwordSecret`.");
+        Remedy: "Create the Secret, or correct its name or key. A deployment that already runs still has the "
+            + "password in the Secret NAME-auth: set that password as `password`, and only then remove "
+            + "`passwordSecret`.");
 
     public static readonly DiagnosticDescriptor InputNotPlain = new(
         "RI1150",

@@ -7,20 +7,12 @@ public static class StorageErrors
 {
     public static readonly DiagnosticDescriptor ImmutableSetting = new(
         "RI4607",
-        Text: "The update changes a setting that is fixed for an existing deployment: its name, namespace, kind of "
-            + "storage, storage class, workload, cluster domain or master name, or the size of volumes that can't be "
-            + "resized in this way.",
+        Text: "The update changes something that is fixed for an existing deployment: its name, namespace, kind of "
+            + "storage, storage class, workload, cluster domain or master name, the shard of a member, the name of a "
+            + "ZooKeeper server, or the size of volumes that can't be resized in this way.",
         Cause: "",
-        Remedy: "Roll back the change, or declare another deployment with takeOver: see "
+        Remedy: "Roll back the change. For Redis, you can also declare another deployment with takeOver: see "
             + "docs/how-to/change-topology.md.");
-
-    public static readonly DiagnosticDescriptor VolumeDeleted = new(
-        "RI4625",
-        Text: "A pod has to restart, and its PVC or PersistentVolume is being deleted, is gone, or was created "
-            + "again.",
-        Cause: "The new pod wouldn't get its files back.",
-        Remedy: "Leave the pod running, and don't drain its node. Save the data and repair the PVC as "
-            + "docs/how-to/deleted-pvc.md describes, then run up again.");
 
     public static readonly DiagnosticDescriptor ForeignFolder = new(
         "RI4830",

@@ -124,17 +124,14 @@ public static class TakeoverErrors
         Remedy: "See docs/how-to/take-over.md.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor OldPodsRun = new(
+    public static readonly DiagnosticDescriptor SwitchUndone = new(
         "RI8031",
-        Text: "Old pods run after a takeover has switched the clients, or old servers take writes again.",
-        Cause: "Clients that know their addresses may write there, and old Sentinels may disturb failovers.",
-        Remedy: "Run `redisinfra up`, which fences and stops the old servers, and keeps their data.");
-
-    public static readonly DiagnosticDescriptor ServiceReverted = new(
-        "RI8032",
-        Text: "A Service was changed or deleted after the switch.",
-        Cause: "Helm, Argo CD and Flux do that as long as they render the old Redis. Clients may be unable to connect.",
-        Remedy: "Run `redisinfra up`, which repairs the Service. Then finish the takeover.");
+        Text: "After a takeover has switched the clients, old pods run, old servers take writes again, or a Service "
+            + "was changed or deleted.",
+        Cause: "Clients may write to the old servers or be unable to connect, and old Sentinels may disturb "
+            + "failovers.",
+        Remedy: "Run `redisinfra up`, which repairs the Services, fences and stops the old servers, and keeps their "
+            + "data.");
 
     public static readonly DiagnosticDescriptor CannotStop = new(
         "RI8033",
@@ -175,12 +172,6 @@ public static class TakeoverErrors
         Text: "The servers have taken over a source, but the Secret with the takeover's record is missing.",
         Cause: "The old servers can neither be checked nor started without that record.",
         Remedy: "See docs/how-to/take-over.md#a-lost-record.");
-
-    public static readonly DiagnosticDescriptor NoTakeover = new(
-        "RI8039",
-        Text: "The deployment has no takeover in the stack's state.",
-        Cause: "",
-        Remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients.");
 
     public static readonly DiagnosticDescriptor RolloutSuspended = new(
         "RI8040",

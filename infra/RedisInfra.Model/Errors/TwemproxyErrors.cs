@@ -30,13 +30,6 @@ public static class TwemproxyErrors
         Cause: "",
         Remedy: "Use masters that aren't in a cluster, and keep other databases on a separate server.");
 
-    public static readonly DiagnosticDescriptor DistributionWarning = new(
-        "RI3434",
-        Text: "The pool uses the hash crc32 with ketama.",
-        Cause: "This hash only has values up to 32767, so one server gets nearly all keys.",
-        Remedy: "Use murmur for a new pool.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor MisplacedKeysStay = new(
         "RI3437",
         Text: "Some keys are on shards where the old ring doesn't place them.",
@@ -74,12 +67,6 @@ public static class TwemproxyErrors
             + "copies of a key is valid.",
         Remedy: "Find out which ring clients use: see docs/how-to/delete-data.md#delete-the-copies-of-a-ring-move. The "
             + "message has a code that allows the loss of the copies which clients don't use.");
-
-    public static readonly DiagnosticDescriptor MoveStopped = new(
-        "RI3450",
-        Text: "A move of keys between shards stopped.",
-        Cause: "No key is lost, and the message says which ring clients use.",
-        Remedy: "Remove the cause and run up again: it continues.");
 
     public static readonly DiagnosticDescriptor WritesTooFast = new(
         "RI3451",
@@ -119,12 +106,6 @@ public static class TwemproxyErrors
         Text: "A proxy may still use the old ring, so the pool isn't switched.",
         Cause: "Such a proxy would lose writes.",
         Remedy: "Restart the proxies in the message, which store no data, and run up again: it continues.");
-
-    public static readonly DiagnosticDescriptor NoProxyServes = new(
-        "RI3465",
-        Text: "The new ring is active, but no proxy serves it yet.",
-        Cause: "Clients aren't served until one proxy works.",
-        Remedy: "Repair the pods of the proxies, and run up again: it continues.");
 
     public static readonly DiagnosticDescriptor KeysOfAnotherRing = new(
         "RI3466",

@@ -5,12 +5,6 @@ namespace RedisInfra.Model.Errors;
 /// <summary>Errors about ZooKeeper ensembles.</summary>
 public static class ZookeeperErrors
 {
-    public static readonly DiagnosticDescriptor ServerRenamed = new(
-        "RI3603",
-        Text: "The ZooKeeper ensemble knows a server under a different name than the declared name.",
-        Cause: "One of the two would vote in the name of the other.",
-        Remedy: "Declare the existing name.");
-
     public static readonly DiagnosticDescriptor ReconfigRefused = new(
         "RI3605",
         Text: "The ensemble refuses to change its voters.",

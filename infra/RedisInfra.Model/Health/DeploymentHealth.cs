@@ -137,7 +137,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var level = Kinds.IsClusterWide(gap.Kind) ? HealthLevel.Ok : HealthLevel.Unknown;
         var need = $"Reading this needs the RBAC permission {permission}.";
         var zones = gap.Kind == Kinds.Node ? " The loss of a zone isn't judged where the zones aren't known." : "";
-        return Finding.About(subject, level, HealthErrors.PermissionMissing, need + zones);
+        return Finding.About(subject, level, KubernetesErrors.MissingPermission, need + zones);
     }
 
     private static bool IsAboutADeadNode(Finding finding) =>

@@ -26,7 +26,7 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
         var lookalikes = foreign.Where(HasLabelsOfOurPods).ToList();
         if (lookalikes.Count > 0)
         {
-            yield return KubernetesErrors.LabelConflict.At(
+            yield return KubernetesErrors.ForeignObject.At(
                 subject, $"RedisInfra didn't create {Names(lookalikes)}, whose pods have the deployment's labels.",
                 cause: "Clients would reach both installations.",
                 remedy: "Nothing was changed. Give a new deployment another name or namespace. If the deployment "
@@ -40,7 +40,7 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
             .Where(item => WouldSelectOurPods(item) && !deployed.Any(item.Selects)).ToList();
         if (selecting.Where(item => !item.IsPolicy).ToList() is [_, ..] others)
         {
-            yield return KubernetesErrors.LabelConflict.At(
+            yield return KubernetesErrors.ForeignObject.At(
                 subject, $"The selector of {Names(others)} would match the deployment's pods.",
                 cause: "Clients of the other installation could reach empty servers.",
                 remedy: "Nothing was changed. Give the deployment another name, or other pod.labels. If a Service is "
@@ -49,7 +49,7 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
 
         if (selecting.Where(item => item.IsPolicy && IsMeantForOthers(item, foreign)).ToList() is [_, ..] policies)
         {
-            yield return KubernetesErrors.LabelConflict.At(
+            yield return KubernetesErrors.ForeignObject.At(
                 subject,
                 $"The selector of {Names(policies)} matches other pods, and would match the deployment's, too.",
                 cause: "A NetworkPolicy could open the deployment's ports, and a pod with two PodDisruptionBudgets "

@@ -78,7 +78,12 @@ public static class PodDeletion
 
     /// <summary>The refusal of <c>redisinfra restart</c>, which accepts no consent to a loss.</summary>
     public static Diagnostic ManualRefusal(PodData pod) =>
-        RolloutErrors.RestartRisksData.At(pod.Name, cause: CauseOfRefusal(pod));
+        RolloutErrors.LastCopy.At(
+            pod.Name,
+            "Restarting the pod could lose keys.",
+            cause: CauseOfRefusal(pod),
+            remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
+                + "keys up instead, see docs/how-to/delete-data.md#delete-a-pod.");
 
     private static string CauseOfRefusal(PodData pod)
     {

@@ -43,7 +43,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
 
     /// <summary>The refusal to restart a pod, which says how to save its data.</summary>
     /// <param name="pod">The pod that has mounted the volume.</param>
-    public Diagnostic Refusal(string pod) => StorageErrors.VolumeDeleted.At(
+    public Diagnostic Refusal(string pod) => HealthErrors.VolumeDeleted.At(
         pod, $"The pod has to restart, and {Description}.", remedy: $"{Rescue}, then run up again.");
 
     /// <summary>The refusals to restart pods. Many faults have the same cause, so they share one refusal.</summary>
@@ -58,7 +58,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         var keep = found.All(entry => entry.Fault.Volume is null)
             ? ""
             : $"Keep each volume with kubectl patch pv NAME -p '{RetainPatch}'; kubectl get pvc shows the names. ";
-        var refusal = StorageErrors.VolumeDeleted.At(
+        var refusal = HealthErrors.VolumeDeleted.At(
             subject, $"Pods have to restart, and wouldn't get {Amounts.Count(found.Count, "volume")} back:{rows}",
             remedy: $"Leave the pods running, and don't drain their nodes. {keep}Save the data and repair the PVCs "
                 + "as docs/how-to/deleted-pvc.md describes, then run up again.");

@@ -47,23 +47,23 @@ public sealed record SavedPlan(string Stack, ImmutableSortedDictionary<string, s
         catch (JsonException)
         {
             throw new DiagnosticException(
-                ServerErrors.PlanUnreadable.At(path, "The file is damaged, or isn't a plan of RedisInfra."));
+                ServerErrors.PlanUnusable.At(path, "The file is damaged, or isn't a plan of RedisInfra."));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new DiagnosticException(
-                ServerErrors.PlanUnreadable.At(path, $"The file can't be read: {exception.Message}"));
+                ServerErrors.PlanUnusable.At(path, $"The file can't be read: {exception.Message}"));
         }
     }
 
     /// <summary>Refuses a plan of another stack or project.</summary>
-    /// <exception cref="DiagnosticException">RI3313.</exception>
+    /// <exception cref="DiagnosticException">RI3312.</exception>
     public void RequireStack(string path, string stack)
     {
         if (Stack != stack)
         {
             throw new DiagnosticException(
-                ServerErrors.OtherPlan.At(path, $"The plan was made for {Stack}, and this is {stack}."));
+                ServerErrors.PlanUnusable.At(path, $"The plan was made for {Stack}, and this is {stack}."));
         }
     }
 

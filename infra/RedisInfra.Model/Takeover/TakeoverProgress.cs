@@ -108,20 +108,24 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
 
         foreach (var (service, diversion, _) in Source.Services)
         {
-            var reverted = TakeoverErrors.ServiceReverted.At(
-                Where, $"The Service {service} was changed or deleted after the switch.");
+            var reverted = TakeoverErrors.SwitchUndone.At(
+                Where,
+                $"The Service {service} was changed or deleted after the switch.",
+                cause: "Helm, Argo CD and Flux do that as long as they render the old Redis. Clients may be unable "
+                    + "to connect.",
+                remedy: "Run `redisinfra up`, which repairs the Service. Then finish the takeover.");
             yield return new(HealthLevel.Failing, diversion?.Describe(Where) ?? reverted);
         }
 
         if (Source.Writable.Count > 0)
         {
             var text = $"These old servers take writes again: {Names(Source.Writable)}.";
-            yield return new(HealthLevel.Failing, TakeoverErrors.OldPodsRun.At(Where, text));
+            yield return new(HealthLevel.Failing, TakeoverErrors.SwitchUndone.At(Where, text));
         }
         else if (Source.NotStopped.Count > 0)
         {
             var text = $"These old pods aren't stopped: {Amounts.List(Source.NotStopped)}.";
-            yield return new(HealthLevel.Failing, TakeoverErrors.OldPodsRun.At(Where, text));
+            yield return new(HealthLevel.Failing, TakeoverErrors.SwitchUndone.At(Where, text));
         }
         else if (Source.Unreachable.Count > 0)
         {

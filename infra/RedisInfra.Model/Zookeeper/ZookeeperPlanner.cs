@@ -88,9 +88,10 @@ public static class ZookeeperPlanner
         var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
         if (desired.Count % 2 == 0)
         {
-            refusals.Add(ServerErrors.InvalidVoterCount.At(
+            refusals.Add(ArgumentErrors.InvalidValue.At(
                 where,
                 $"{desired.Count} servers are declared.",
+                cause: "An even number tolerates no more failures than the next lower odd number.",
                 remedy: $"Declare {desired.Count + 1} or {Math.Max(1, desired.Count - 1)}."));
         }
 
@@ -108,8 +109,11 @@ public static class ZookeeperPlanner
             var other = current.Servers.FirstOrDefault(listed => listed.Id == server.Id);
             if (other is not null && other.Host != server.Host)
             {
-                refusals.Add(ZookeeperErrors.ServerRenamed.At(
-                    where, $"Server {server.Id} is {other.Host} in the ensemble, but is declared as {server.Host}."));
+                refusals.Add(StorageErrors.ImmutableSetting.At(
+                    where,
+                    $"Server {server.Id} is {other.Host} in the ensemble, but is declared as {server.Host}.",
+                    cause: "One of the two would vote in the name of the other.",
+                    remedy: "Declare the existing name."));
             }
         }
 

@@ -22,8 +22,12 @@ internal static class DrainChecks
         {
             var named = moved.Select(member =>
                 $"{member.Name} from shard {member.Shard} to {wanted[member.Name].Shard}");
-            var refusal = ClusterErrors.MemberChangesShard.At(
-                declared.Where, $"These members would change their shards: {Amounts.List(named)}.");
+            var refusal = StorageErrors.ImmutableSetting.At(
+                declared.Where,
+                $"These members would change their shards: {Amounts.List(named)}.",
+                cause: "A member must stay in its shard while it has data.",
+                remedy: "Roll back the change. To group the members differently, declare a new cluster, and copy "
+                    + "the keys into it with takeOver.");
             yield return new CheckFailure(SpecJson.InputName, refusal.ToString());
             yield break;
         }

@@ -100,7 +100,7 @@ internal sealed class ShownMoves
         }
         catch (FormatException exception)
         {
-            throw new DiagnosticException(ServerErrors.PlanUnreadable.At(
+            throw new DiagnosticException(ServerErrors.PlanUnusable.At(
                 _where, $"The saved moves are damaged: {exception.Message.TrimEnd('.')}."));
         }
     }

@@ -81,8 +81,12 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
         if (observed.MissingSets is [_, ..] missing)
         {
-            throw new DiagnosticException(RolloutErrors.StatefulSetMissing.At(
-                $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}"));
+            throw new DiagnosticException(HealthErrors.ObjectMissing.At(
+                $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}",
+                "The StatefulSet is in Pulumi's state, but doesn't exist in Kubernetes.",
+                cause: "Nothing would replace a pod that fails.",
+                remedy: "Run `redisinfra up --refresh`, or `pulumi up --refresh`, which creates the StatefulSet "
+                    + "again. Running pods and their PVCs are kept."));
         }
 
         // An interrupted restart must not keep the later steps from repairing what they can.

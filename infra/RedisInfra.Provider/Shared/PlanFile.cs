@@ -81,7 +81,7 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
                 if (mayBeLocked && await wait.TryPauseAsync(cancellationToken))
                     continue;
                 throw new DiagnosticException(
-                    ServerErrors.PlanUnreadable.At(path, $"The file can't be written: {exception.Message}"));
+                    ServerErrors.PlanUnusable.At(path, $"The file can't be written: {exception.Message}"));
             }
         }
     }

@@ -55,8 +55,11 @@ internal sealed class KubernetesProxies(IKubeClient client, string selector, str
         // One proxy is enough: the others learn of the new ring from the shards.
         if (answers.Any(answer => answer is null))
             return;
-        throw new UnreachableException(TwemproxyErrors.NoProxyServes.At(
-            $"proxies of pool \"{pool}\"", $"No proxy serves the new ring yet: {string.Join("; ", answers)}."));
+        throw new UnreachableException(ServerErrors.ChangeStopped.At(
+            $"proxies of pool \"{pool}\"",
+            $"No proxy serves the new ring yet: {string.Join("; ", answers)}.",
+            cause: "Clients aren't served until one proxy works.",
+            remedy: "Repair the pods of the proxies, and run up again: it continues."));
     }
 
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>

@@ -3,6 +3,7 @@ namespace RedisInfra.Redis.Diagnostics;
 /// <summary>
 /// The one declaration of an error or a warning. All descriptors are fields of the classes <c>XErrors</c> in
 /// the folders Errors, and docs/reference/errors.md is generated from them. Each string has complete sentences.
+/// Cases in which the user does the same thing share a descriptor, unless the program has to tell them apart.
 /// </summary>
 /// <param name="Code">"RI" and four digits. A code never changes, so that users can look it up.</param>
 /// <param name="Text">What happened, in general: <c>Some slots have no owner.</c></param>

@@ -57,7 +57,13 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     {
         Fill(args, deployment, "");
         if (args is ZookeeperEnsembleArgs && deployment.Keys.Contains(Backups) && deployment.Has(Backups))
-            deployment.Findings.Add(ArgumentErrors.ZookeeperBackups, deployment.PathOf(Backups));
+        {
+            deployment.Findings.Add(
+                ArgumentErrors.UnsupportedSetting, deployment.PathOf(Backups),
+                "Backups aren't supported for ZooKeeper.",
+                cause: "Its snapshots lack the latest changes, and a Job can't read its transaction log.",
+                remedy: "Remove `backups`, and take snapshots of the ensemble's volumes.");
+        }
     }
 
     /// <summary>Adds the component's findings to the errors of the file, in the words of the file.</summary>

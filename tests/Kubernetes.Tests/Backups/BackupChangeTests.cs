@@ -108,7 +108,7 @@ public sealed class BackupChangeTests : BackupLab
 
     private async Task EachPoolHasItsOwnBackupsAsync()
     {
-        (await Project.RunAsync("backup", "run")).Refused("RI7013", "cache-alpha", "cache-beta");
+        (await Project.RunAsync("backup", "run")).Refused("RI6031", "cache-alpha", "cache-beta");
         (await Project.RunAsync("backup", "run", "cache-beta")).Succeeded();
 
         // The update took this backup before the ring changed.

@@ -40,7 +40,7 @@ public sealed class RestartCommandTests(ITestOutputHelper output) : ProjectFixtu
         await applications.GoOnAsync();
         await Project.RedisAsync("cache-0", "SET key kept");
 
-        (await RunAsync("restart", "cache")).Refused("RI4677");
+        (await RunAsync("restart", "cache")).Refused("RI4671", "Restarting the pod could lose keys");
         (await RunAsync("restart", "single")).Succeeded().Says("no other pod serves");
         (await RunAsync("restart", "orders")).Succeeded().Says("Restarted 6 of 6 pods");
         (await Project.RunAsync("events", "orders", "--json")).Says(PromotionCauses.Requested);

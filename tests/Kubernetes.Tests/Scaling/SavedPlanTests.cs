@@ -15,7 +15,7 @@ public sealed class SavedPlanTests : ProjectFixture
         (await Project.RunAsync("preview", "--save-plan", plan)).Succeeded().Says("4,096 slots");
 
         Project.Write("balance: bytes", shards: "5", replicas: 0);
-        (await Project.RunAsync("up", "--yes", "--plan", plan)).Refused("RI3313", "configuration");
+        (await Project.RunAsync("up", "--yes", "--plan", plan)).Refused("RI3312", "configuration");
         Project.Write("balance: bytes", shards: "4", replicas: 0);
         await KillWhenSlotsHaveMovedAsync(plan);
         var status = await Project.RunAsync("status");
@@ -24,7 +24,7 @@ public sealed class SavedPlanTests : ProjectFixture
 
         (await Project.RunAsync("up", "--yes", "--plan", plan)).Succeeded();
         await Cluster.IsEvenAsync(shards: 4, members: 4);
-        (await Project.RunAsync("up", "--yes", "--plan", plan)).Refused("RI3313", "carried out already");
+        (await Project.RunAsync("up", "--yes", "--plan", plan)).Refused("RI3312", "carried out already");
     }
 
     private async Task KillWhenSlotsHaveMovedAsync(string plan)

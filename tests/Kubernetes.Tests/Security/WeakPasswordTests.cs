@@ -15,7 +15,7 @@ public sealed class WeakPasswordTests : ProjectFixture
         const string Connection = $"{Name}/sentinel";
         const string ToSentinel = $"-h {Name}-sentinel -p 26379";
         Declare(NoPassword);
-        (await Project.UpAsync()).Succeeded().Says("RI2396");
+        (await Project.UpAsync()).Succeeded().Says("RI2395", "The password is empty");
         Assert.EndsWith(",serviceName=mymaster", await Project.OutputAsync("connectionStrings", Connection));
         await using var applications = await Applications.InsideAsync(Project, Connection);
         await applications.GoOnAsync();
@@ -29,7 +29,7 @@ public sealed class WeakPasswordTests : ProjectFixture
 
         var starts = await Project.PodStartsAsync();
         Declare($"{ShortPassword}\nsentinelPassword: \"\"");
-        (await Project.UpAsync()).Succeeded().Says("RI2395", "RI2396");
+        (await Project.UpAsync()).Succeeded().Says("RI2395", "The password has only", "The password is empty");
         Assert.Contains("NOAUTH", await AskAsync("GET key"));
         Assert.Contains("6379", await AskAsync($"{ToSentinel} SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"));
         await applications.ReconnectAsync();

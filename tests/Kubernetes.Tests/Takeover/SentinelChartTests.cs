@@ -35,7 +35,7 @@ public sealed class SentinelChartTests(ITestOutputHelper output) : ChartLab(outp
         // With the name of the release, the chart's Service would select our pods.
         Write(Set, "rehearse: true");
         EditStackFile("orders:", $"{Chart.Release}:");
-        (await Project.RunAsync("preview")).Failed("RI4720", "shop-redis");
+        (await Project.RunAsync("preview")).Failed("RI4613", "shop-redis", "Nothing was changed. Give");
 
         Write(Set);
         await SwitchAndRollBackAsync();

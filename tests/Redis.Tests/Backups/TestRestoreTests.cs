@@ -50,10 +50,10 @@ public sealed class TestRestoreTests : BackupTest
         await servers.SendToMastersAsync("FLUSHALL");
         var empty = await SampleData.DigestAsync(servers);
 
-        await pod.FailsAsync(TestCommand, $"RI7075 {name}: .*RI7005 ");
+        await pod.FailsAsync(TestCommand, $"RI7017 {name}: The (data .* is corrupt|file has [0-9]).*RI7005 ");
         Assert.False(pod.TestOf(id).HasPassed);
         pod.RestoreInto(servers, new() { Backup = id });
-        await pod.FailsAsync(RestoreCommand, $"RI7075 {name}: ");
+        await pod.FailsAsync(RestoreCommand, $"RI7017 {name}: The (data .* is corrupt|file has [0-9])");
         pod.RestoreInto(servers, new() { Files = ["plain.rdb"] });
         await pod.FailsAsync(RestoreCommand, "RI7023 plain.rdb: .* is corrupt");
 

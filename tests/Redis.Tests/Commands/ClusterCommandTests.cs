@@ -86,7 +86,7 @@ public sealed class ClusterCommandTests : IAsyncLifetime
         var result = await RunAsync("drain", "--nodes", "127.0.0.1:nowhere", "--budget-ms", "0", "--method", "magic");
 
         Assert.Equal(2, result.ExitCode);
-        string[] codes = ["RI6031 --nodes", "RI6036 --leaving", "RI6031 --method"];
+        string[] codes = ["RI6031 --nodes", "RI6031 --leaving", "RI6031 --method"];
         Assert.All(codes, code => Assert.Contains(code, result.Error));
     }
 

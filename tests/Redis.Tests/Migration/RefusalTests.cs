@@ -74,7 +74,7 @@ public sealed class RefusalTests : IAsyncLifetime
         await using var theirs = _cluster.Servers.Connect();
         var other = MoveOnAsync(theirs, _cluster.Master(0), $"{{{tag}}}", end.Token);
 
-        await RefusedAsync("RI3252", _cluster.Out);
+        Assert.Contains("another client is moving", await RefusedAsync("RI3255", _cluster.Out));
 
         await end.CancelAsync();
         await other;
@@ -119,7 +119,7 @@ public sealed class RefusalTests : IAsyncLifetime
         Directory.Delete(folder, recursive: true);
     }
 
-    private async Task RefusedAsync(
+    private async Task<string> RefusedAsync(
         string code, RebalanceRequest request, MoveOptions? options = null, INodes? nodes = null)
     {
         var before = ClusterFingerprint.Compute(await _cluster.ObserveAsync());
@@ -131,6 +131,7 @@ public sealed class RefusalTests : IAsyncLifetime
         Assert.Contains(refused.Diagnostics, diagnostic => diagnostic.Code == code);
         Assert.Equal(before, ClusterFingerprint.Compute(await _cluster.ObserveAsync()));
         OnlyRead(watch);
+        return refused.Message;
     }
 
     private static void OnlyRead(WatchedNodes watch) => Assert.DoesNotContain(watch.Sent, sent =>

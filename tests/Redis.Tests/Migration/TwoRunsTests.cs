@@ -40,10 +40,10 @@ public sealed class TwoRunsTests : IAsyncLifetime
 
         var one = EndAsync(_cluster.MoveAsync(_cluster.Out));
         var two = EndAsync(_cluster.MoveAsync(other, nodes: _others));
-        string?[] codes = [await one, await two];
+        string?[] refusals = [await one, await two];
 
-        Assert.All(codes.OfType<string>(), code => Assert.Equal("RI3255", code));
-        Assert.Contains(codes, code => code is null);
+        Assert.All(refusals.OfType<string>(), refusal => Assert.Matches("^RI3255 .*: Another run", refusal));
+        Assert.Contains(refusals, refusal => refusal is null);
         await _cluster.AssertAtRestAsync();
         await _cluster.Keys.AssertAllAsync();
         // Neither has left a name behind.
@@ -139,7 +139,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         var stopped = await Assert.ThrowsAsync<MoveStoppedException>(
             () => _cluster.MoveAsync(_cluster.Out, s_impatient, nodes));
 
-        Assert.Contains("RI3255", stopped.Message);
+        Assert.Matches("RI3255 .*: Another run", stopped.Message);
         Assert.Equal(calls, await CallsAsync());
         foreach (var member in _cluster.Members)
             await _others.ClearConnectionNameAsync(member, "redisinfra-move:other", _cluster.Token);
@@ -181,7 +181,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         return string.Join('\n', calls);
     }
 
-    /// <summary>The code that it was refused with; null when it came to its end.</summary>
+    /// <summary>The message that it was refused with; null when it came to its end.</summary>
     private static async Task<string?> EndAsync(Task moving)
     {
         try
@@ -191,7 +191,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         }
         catch (DiagnosticException refused)
         {
-            return refused.Diagnostics[0].Code;
+            return refused.Diagnostics[0].ToString();
         }
     }
 }

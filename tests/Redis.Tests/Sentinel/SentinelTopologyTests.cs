@@ -143,7 +143,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
             1, _deadline.Token, "MONITOR", AgentlessSet.Name, "127.0.0.1", $"{_set.Servers[3].Port}", "2");
         var foreign = await RefusedAsync(_set.Inputs(2, withoutServers: [3]));
 
-        Assert.Contains("RI3534 Sentinel set \"cache\": ", two);
+        Assert.Contains("RI3013 Sentinel set \"cache\": ", two);
         Assert.Contains("RI3002 server ", password);
         Assert.DoesNotContain("not-the-password", password);
         Assert.Contains("RI3532 sentinel ", foreign);

@@ -122,7 +122,7 @@ internal sealed class PoolDeployment : Deployment
 
         DiagnosticDescriptor[] transient =
         [
-            TwemproxyErrors.MoveStopped, TwemproxyErrors.ProxyNotStopped, TwemproxyErrors.NoProxyServes,
+            ServerErrors.ChangeStopped, TwemproxyErrors.ProxyNotStopped,
             ServerErrors.Unreachable, ServerErrors.PlanOutdated,
         ];
         if (finding is null || transient.Any(finding.Is))

@@ -101,7 +101,7 @@ internal sealed class RingResource(PoolDeployment pool, UpRun run, int size, int
         var running = pool.Proxies.Where(proxy => !proxy.IsAbsent);
         var started = await Task.WhenAll(running.Select(proxy => FollowShardsAsync(proxy, isClosed: false)));
         if (started.Length > 0 && !started.Contains(true))
-            throw new UnreachableException(TwemproxyErrors.NoProxyServes.At(_spec.Where));
+            throw new UnreachableException(ServerErrors.ChangeStopped.At(_spec.Where));
     }
 
     private async Task<bool> FollowShardsAsync(ProxyPod proxy, bool isClosed)

@@ -23,7 +23,7 @@ public sealed class BackupDownloadTests : IDisposable
     {
         await ReceiveAsync("b.rdb", s_content);
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ReceiveAsync("c.rdb", s_content));
-        Assert.StartsWith("RI7013 ", refused.Message);
+        Assert.StartsWith("RI6031 ", refused.Message);
 
         Assert.Equal(s_content, await File.ReadAllBytesAsync($"{_parent}/{Id}/b.rdb"));
         var manifest = await File.ReadAllTextAsync($"{_parent}/{Id}/{BackupManifest.FileName}");

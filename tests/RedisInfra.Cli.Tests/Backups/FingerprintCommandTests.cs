@@ -28,7 +28,7 @@ public sealed class FingerprintCommandTests : IDisposable
         foreach (var argument in new[] { _file, "the-key" })
         {
             var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => RunAsync(argument));
-            Assert.StartsWith("RI7051", refusal.Message);
+            Assert.StartsWith("RI6031", refusal.Message);
             Assert.DoesNotContain(argument, refusal.Message);
         }
     }

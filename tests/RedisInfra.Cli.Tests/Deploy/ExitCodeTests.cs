@@ -48,7 +48,7 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("up", "--yes", "--skip-preview", "--fail-on", "data-loss");
 
         Assert.Equal(ExitCodes.Refused, exit);
-        Assert.Contains("RI6036", text);
+        Assert.Contains("RI6031", text);
     }
 
     /// <summary>An outdated CLI says so once a day.</summary>

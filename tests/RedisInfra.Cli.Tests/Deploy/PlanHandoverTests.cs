@@ -36,15 +36,16 @@ public sealed class PlanHandoverTests
 
     [Fact]
     public void RequireStack_AnotherStack_IsRefused() => Assert.Contains(
-        "RI3313",
+        "RI3312 file: The plan was made for",
         Assert.Throws<DiagnosticException>(() => s_saved.RequireStack("file", "urn:pulumi:prod::shop")).Message);
 
     [Theory]
     [InlineData("")]
     [InlineData("null")]
     [InlineData("""{"manifest": {}, "resourcePlans": {}}""")]
-    public void Read_NoPlan_IsRefused(string text) =>
-        Assert.Contains("RI3312", Assert.Throws<DiagnosticException>(() => SavedPlan.Read("file", _ => text)).Message);
+    public void Read_NoPlan_IsRefused(string text) => Assert.Contains(
+        "RI3312 file: The file is damaged",
+        Assert.Throws<DiagnosticException>(() => SavedPlan.Read("file", _ => text)).Message);
 
     private static PreviewDocument Preview(params string[] steps) => PreviewDocument.Read(new JsonObject
     {

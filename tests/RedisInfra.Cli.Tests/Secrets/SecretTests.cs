@@ -103,8 +103,8 @@ public sealed class SecretTests : IDisposable
 
         Assert.All(
             [
-                @"RI1102 .*\.users: ", @"RI1102 .*\.password: ", @"RI2011 .*\.password: ", @"RI2022 .*\.password: ",
-                @"RI2015 .*\.config: ", @"RI2318 .*\.rules: ",
+                @"RI1102 .*\.users: ", @"RI1102 .*\.password: ", @"RI2011 .*\.password: ", @"RI2003 .*\.password: ",
+                @"RI2015 .*\.config: ", @"RI2003 .*\.rules: ",
             ],
             finding => Assert.Matches(finding, output));
         _marks.AssertHidden();

@@ -25,10 +25,10 @@ public sealed class BackupRulesTests
 
         Assert.Equal(
             [
-                "RI2002 Backups", "RI2003 Backups.KeepLast", "RI2003 Backups.ScratchLimit", "RI2003 Backups.Timeout",
-                "RI2007 Backups.Image", "RI2015 Config", "RI2020 Backups.ScratchStorageClass",
-                "RI2022 Backups.Schedule", "RI2022 Backups.To.Bucket", "RI2022 Backups.To.Endpoint",
-                "RI2022 Backups.To.Folder",
+                "RI2003 Backups", "RI2003 Backups.Image", "RI2003 Backups.KeepLast", "RI2003 Backups.Schedule",
+                "RI2003 Backups.ScratchLimit", "RI2003 Backups.Timeout", "RI2003 Backups.To.Bucket",
+                "RI2003 Backups.To.Endpoint", "RI2003 Backups.To.Folder", "RI2015 Config",
+                "RI2020 Backups.ScratchStorageClass",
             ],
             found.Places().Order());
     }
@@ -49,7 +49,7 @@ public sealed class BackupRulesTests
     [InlineData("none", null, "")]
     [InlineData("none", "backup-key", "RI2020")]
     [InlineData("3f9a-1c07-55be-d210", null, "RI2020")]
-    [InlineData("the-key-itself", "backup-key", "RI2022")]
+    [InlineData("the-key-itself", "backup-key", "RI2003")]
     public async Task KeyFingerprint_MustMatchWhetherThereIsAKey(string fingerprint, string? secret, string code)
     {
         var backups = ArgsTests.Usual();

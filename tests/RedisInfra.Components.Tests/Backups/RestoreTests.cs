@@ -63,9 +63,9 @@ public sealed class RestoreTests
 
         Assert.Equal(
             [
-                "RI2002 Restore", "RI2003 Restore.Timeout", "RI2007 Restore.ServerImage",
-                "RI2020 Restore.EncryptionSecret", "RI2020 Restore.Files", "RI2022 Restore.Backup",
-                "RI2022 Restore.Files", "RI2022 Restore.From.Folder", "RI2026 Restore.Files",
+                "RI2003 Restore", "RI2003 Restore.Backup", "RI2003 Restore.Files", "RI2003 Restore.From.Folder",
+                "RI2003 Restore.ServerImage", "RI2003 Restore.Timeout", "RI2020 Restore.EncryptionSecret",
+                "RI2020 Restore.Files", "RI2026 Restore.Files",
             ],
             found.Places().Order());
     }

@@ -31,7 +31,7 @@ public sealed class ValidationTests
     [Theory]
     [InlineData("no-address", "RI2021 External.Host")]
     [InlineData("not-needed", "RI2020 External.Host")]
-    [InlineData("no-name", "RI2022 External.Host")]
+    [InlineData("no-name", "RI2003 External.Host")]
     [InlineData("too-high", "RI2003 External.FirstNodePort")]
     public async Task Check_ExternalThatCannotWork_Refused(string mistake, string place)
     {
@@ -64,7 +64,7 @@ public sealed class ValidationTests
 
         var found = await RedisClusterValidation.Check("cache", args).AllAsync();
 
-        Assert.Equal(isRefused ? ["RI3550"] : [], found.Select(one => one.Code));
+        Assert.Equal(isRefused ? ["RI2003"] : [], found.Select(one => one.Code));
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class ValidationTests
 
         Assert.IsType<RunException>(failure);
         Assert.DoesNotContain("unhandled", failure.Message);
-        Assert.Contains("RI2001 RedisCluster \"cache\": Namespace: ", failure.ToString());
+        Assert.Contains("RI2003 RedisCluster \"cache\": Namespace: ", failure.ToString());
         Assert.Contains("RI2011 RedisCluster \"cache\": Password: ", failure.ToString());
         Assert.DoesNotContain("too-short-pass", failure.ToString());
         Assert.DoesNotContain(mocks.Requests, request => request.Type != RedisCluster.Token);

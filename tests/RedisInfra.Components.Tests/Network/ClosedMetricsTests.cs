@@ -22,7 +22,7 @@ public sealed class ClosedMetricsTests
     public void Warn_NoClientIsNamed_GivesTheLineToAdd()
     {
         var warning = Assert.Single(Warnings(new RedisClusterArgs()));
-        Assert.Equal("RI2380", warning.Code);
+        Assert.Equal("RI2052", warning.Code);
         Assert.Contains("metricsClients: [ { namespace: monitoring } ]", warning.ToString());
 
         Assert.Empty(Warnings(new RedisClusterArgs { MetricsClients = [new RedisClientArgs()] }));

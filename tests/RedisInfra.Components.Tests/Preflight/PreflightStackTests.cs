@@ -79,7 +79,7 @@ public sealed class PreflightStackTests
             new JsonObject { ["app.kubernetes.io/name"] = "redis", ["app.kubernetes.io/instance"] = "cache" };
         var service = stack.Cluster.Create(Kinds.Service, "of-helm", new { spec = new { selector } });
 
-        await stack.RefusesAsync("", "RI4720 ", "selector of Service of-helm");
+        await stack.RefusesAsync("", "RI4613 ", "selector of Service of-helm");
         Assert.Empty(stack.State);
 
         service["spec"]!["selector"]!["app.kubernetes.io/managed-by"] = "redisinfra";

@@ -8,8 +8,8 @@ public sealed class PasswordRulesTests
     [Theory]
     [InlineData("short", false, "RI2011", null)]
     [InlineData("", false, "RI2011", null)]
-    [InlineData("short", true, null, "RI2395")]
-    [InlineData("", true, null, "RI2396")]
+    [InlineData("short", true, null, "^RI2395 .* has only 5")]
+    [InlineData("", true, null, "^RI2395 .* is empty")]
     [InlineData("a-long-enough-password", true, null, null)]
     public async Task Check_WeakPassword_NeedsTheChoice_AndThenWarns(
         string password, bool allows, string? error, string? warning)
@@ -30,7 +30,8 @@ public sealed class PasswordRulesTests
             var refusal = (await errors.AllAsync()).SingleOrDefault();
             Assert.Equal(error, refusal?.Code);
             Assert.Contains("AllowWeakPasswords", refusal?.Remedy ?? "AllowWeakPasswords");
-            Assert.Equal(warning, (await warnings.AllAsync()).SingleOrDefault(one => one.Code[..5] == "RI239")?.Code);
+            var found = (await warnings.AllAsync()).SingleOrDefault(one => one.Code[..5] == "RI239");
+            Assert.Matches(warning ?? "^$", $"{found}");
         }
     }
 
@@ -55,7 +56,7 @@ public sealed class PasswordRulesTests
             Users = [new() { Name = "app", Rules = "+get", Password = "" }],
         });
 
-        Assert.Equal(["RI2001 MasterName", "RI2011 Users[\"app\"].Password"], (await found.AllAsync()).Places());
+        Assert.Equal(["RI2003 MasterName", "RI2011 Users[\"app\"].Password"], (await found.AllAsync()).Places());
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class DeclaredObjectsTests
             },
             preview));
 
-        Assert.StartsWith("RI2030 RedisStandalone \"cache-read\": ", refused.Message);
+        Assert.StartsWith("RI2026 RedisStandalone \"cache-read\": ", refused.Message);
         Assert.Contains("Service \"cache-read\" in namespace \"default\"", refused.Message);
         Assert.Contains("RedisSentinel \"cache\"", refused.Message);
     }
@@ -47,7 +47,7 @@ public sealed class DeclaredObjectsTests
     {
         var refused = await Assert.ThrowsAsync<RunException>(() => ClusterRun.OfAsync(program));
 
-        Assert.StartsWith("RI2030 ", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith("RI2026 ", refused.Message, StringComparison.Ordinal);
         Assert.Contains($" \"{name}\"", refused.Message);
     }
 

@@ -13,7 +13,7 @@ public sealed class RetainOnDeleteTests
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => ClusterRun.OfAsync(
             () => MonitoredTopologies.Declare(topology, new(), new(), new() { RetainOnDelete = true })));
 
-        Assert.Contains("RI2063 ", refused.Message);
+        Assert.Contains("RI2015 ", refused.Message);
     }
 
     [Theory]

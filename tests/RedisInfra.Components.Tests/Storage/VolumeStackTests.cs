@@ -20,7 +20,7 @@ public sealed class VolumeStackTests
             pvc["metadata"]!["deletionTimestamp"] = stack.Cluster.Timestamp;
 
         await stack.UpFailsAsync("", "RI4912 ", "RI4911 ");
-        await stack.RefusesAsync(Restart, "RI4625 ", "is being deleted", "kubectl patch pv ");
+        await stack.RefusesAsync(Restart, "RI4911 ", " to restart, and ", "is being deleted", "kubectl patch pv ");
     }
 
     [Theory, Topologies]

@@ -98,7 +98,7 @@ public sealed class TakeoverTests
 
         Assert.Equal(
             [
-                "RI2001 Aliases", "RI2001 Aliases", "RI2020 TakeOver", "RI2022 TakeOver.Nodes",
+                "RI2003 Aliases", "RI2003 Aliases", "RI2020 TakeOver", "RI2003 TakeOver.Nodes",
                 "RI2003 TakeOver.MaxPause", "RI2020 TakeOver",
             ],
             found.Places());

@@ -37,7 +37,7 @@ public sealed class ValidationTests
                 Proxy = { Image = "a:1" },
             })));
 
-        Assert.Contains("RI2001 TwemproxyPool \"cache\": Namespace: ", failure.ToString());
+        Assert.Contains("RI2003 TwemproxyPool \"cache\": Namespace: ", failure.ToString());
         Assert.DoesNotContain("too-short-pass", failure.ToString());
         Assert.DoesNotContain(mocks.Requests, request => request.Type != TwemproxyPool.Token);
     }

@@ -198,6 +198,7 @@ public sealed class CauseTests
         ReportCluster(answering: 2, flagsOfOthers: "master,fail");
 
         _cache.AssertFindings(DeadNode, "RI4961 Failing Warn");
+        Assert.Contains("Some slots have no master", _cache.Evaluate().Findings[^1].Message.Text);
     }
 
     [Fact]
@@ -206,7 +207,8 @@ public sealed class CauseTests
         StopNodes(1, 2);
         ReportCluster(answering: 1, flagsOfOthers: "master,fail?");
 
-        _cache.AssertFindings("RI4930 AtRisk Warn cache-1", DeadNode, "RI4960 Failing Warn");
+        _cache.AssertFindings("RI4930 AtRisk Warn cache-1", DeadNode, "RI4961 Failing Warn");
+        Assert.Contains("2 of 3 masters are down", _cache.Evaluate().Findings[^1].Message.Text);
     }
 
     [Fact]
@@ -269,7 +271,7 @@ public sealed class CauseTests
         _cache.ChangePod(2, pod => pod with { IsReady = false, AgentFailure = new("no tunnel", true) });
         _cache.Seen = _cache.Seen with { Gaps = [new(Kinds.Node, null, "forbidden") { Permission = "get on nodes" }] };
 
-        _cache.AssertFindings("RI4931 Unknown Warn cache-1, cache-2", "RI4972 Ok Warn nodes");
+        _cache.AssertFindings("RI4931 Unknown Warn cache-1, cache-2", "RI4007 Ok Warn nodes");
     }
 
     [Theory]
@@ -284,7 +286,7 @@ public sealed class CauseTests
     {
         _cache.Delete(kind);
         _cache.Seen = _cache.Seen with { Gaps = [new(kind, null, "forbidden") { Permission = "list" }] };
-        _cache.AssertFindings($"RI4972 {ifForbidden} Warn {Kinds.ResourceOf(kind)}");
+        _cache.AssertFindings($"RI4007 {ifForbidden} Warn {Kinds.ResourceOf(kind)}");
 
         _cache.Seen = _cache.Seen with { Gaps = [new(kind, null, "no answer")] };
         _cache.AssertFindings($"RI4971 Unknown Warn {Kinds.ResourceOf(kind)}");

@@ -33,7 +33,7 @@ public sealed class OutsideChangeTests
         _cache.ScaleByHand(2);
         _cache.AddPod(_cache.Pod(1) with { IsReady = false, Agent = TestDeployment.Reply(new HealthReport()) });
 
-        _cache.AssertFindings(Scaled, "RI4920 AtRisk Revert cache-1");
+        _cache.AssertFindings(Scaled, "RI4903 AtRisk Revert cache-1");
         Assert.Empty(_cache.Evaluate().Refusals(_cache.Declared, ""));
     }
 
@@ -60,7 +60,7 @@ public sealed class OutsideChangeTests
 
     [Theory]
     [InlineData(true, "RI4921 AtRisk RevertWithConsent cache-1")]
-    [InlineData(false, "RI4920 AtRisk Revert cache-1")]
+    [InlineData(false, "RI4903 AtRisk Revert cache-1")]
     public void Evaluate_SecondServerDoesNotRun_NeedsConsentIfItHasHadClients(bool wasReady, string finding)
     {
         _cache.ScaleByHand(2);

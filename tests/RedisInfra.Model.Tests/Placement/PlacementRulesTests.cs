@@ -106,7 +106,7 @@ public sealed class PlacementRulesTests
 
         var findings = Evaluate(cluster).Findings;
 
-        Assert.Equal("RI4985 RI4972", string.Join(' ', findings.Select(finding => finding.Message.Code)));
+        Assert.Equal("RI4985 RI4007", string.Join(' ', findings.Select(finding => finding.Message.Code)));
         Assert.Contains("zone", findings[1].Message.Text);
     }
 

@@ -42,7 +42,7 @@ public class SentinelSetPlannerTests
     }
 
     [Fact]
-    public void Plan_TwoMastersHaveKeys_Refused() => Assert.Equal(["RI3534"], Refusals(Plan(Fresh(3, 7, 0))));
+    public void Plan_TwoMastersHaveKeys_Refused() => AssertUnexpectedKeys("masters: ", Plan(Fresh(3, 7, 0)));
 
     /// <summary>A restarted master without data must not get its replicas back.</summary>
     [Fact]
@@ -88,7 +88,7 @@ public class SentinelSetPlannerTests
 
         Assert.Contains("RI3540", Waits(Plan(set, declared)));
         Assert.Contains("s0:2: quorum 2 -> 3", Steps(Plan(all, declared)));
-        Assert.Equal(["RI3534"], Refusals(Plan(set.With(Master(3, keys: 1)), declared)));
+        AssertUnexpectedKeys("masters: ", Plan(set.With(Master(3, keys: 1)), declared));
     }
 
     [Fact]
@@ -171,7 +171,7 @@ public class SentinelSetPlannerTests
 
         Assert.Contains("RI3532", Refusals(Plan(foreign)));
         Assert.Equal(["RI3536", "RI3536"], Refusals(Plan(undeclared)));
-        Assert.Equal(["RI3535"], Refusals(Plan(stranger)));
+        AssertUnexpectedKeys("which isn't declared", Plan(stranger));
     }
 
     [Fact]
@@ -198,20 +198,24 @@ public class SentinelSetPlannerTests
     }
 
     [Theory]
-    [InlineData(3, 2, 2, "RI3528")]
-    [InlineData(3, 4, 3, "RI3528")]
-    [InlineData(3, 3, 4, "RI3529")]
-    [InlineData(3, 3, 3, "RI3529")]
-    [InlineData(3, 3, 1, "RI3529")]
-    [InlineData(1, 3, 2, "RI3530")]
-    public void Plan_CountsThatCannotWork_Refused(int members, int sentinels, int quorum, string code) =>
-        Assert.Contains(code, Refusals(Plan(
-            Running(members, sentinels, quorum), Declared(members, sentinels, quorum))));
+    [InlineData(3, 2, 2, "has 2 Sentinels")]
+    [InlineData(3, 4, 3, "has 4 Sentinels")]
+    [InlineData(3, 3, 4, "quorum is 4")]
+    [InlineData(3, 3, 3, "quorum is 3")]
+    [InlineData(3, 3, 1, "quorum is 1")]
+    [InlineData(1, 3, 2, "has 1 server")]
+    public void Plan_CountsThatCannotWork_Refused(int members, int sentinels, int quorum, string text)
+    {
+        var plan = Plan(Running(members, sentinels, quorum), Declared(members, sentinels, quorum));
+
+        var reasons = Assert.IsType<SentinelSetPlan.Refused>(plan).Reasons;
+        Assert.Contains(reasons, reason => reason.Code == "RI2003" && reason.Text.Contains(text));
+    }
 
     [Fact]
     public void Plan_MoreReplicasNeededThanThereAre_Refused()
     {
-        Assert.Equal(["RI3531"], Refusals(Plan(Running(), Declared() with { MinReplicas = 3 })));
+        Assert.Equal(["RI2020"], Refusals(Plan(Running(), Declared() with { MinReplicas = 3 })));
         Assert.IsType<SentinelSetPlan.Steps>(Plan(Running(), Declared() with { MinReplicas = 2 }));
     }
 
@@ -247,6 +251,13 @@ public class SentinelSetPlannerTests
 
     private static IEnumerable<string> Steps(SentinelSetPlan plan) =>
         Assert.IsType<SentinelSetPlan.Steps>(plan).All.Select(step => SentinelSetStepText.Format(step, name => name));
+
+    private static void AssertUnexpectedKeys(string text, SentinelSetPlan plan)
+    {
+        var reason = Assert.Single(Assert.IsType<SentinelSetPlan.Refused>(plan).Reasons);
+        Assert.Equal("RI3013", reason.Code);
+        Assert.Contains(text, reason.Text);
+    }
 
     private static IEnumerable<string> Refusals(SentinelSetPlan plan) =>
         Assert.IsType<SentinelSetPlan.Refused>(plan).Reasons.Select(one => one.Code);

@@ -111,11 +111,11 @@ public sealed class ZookeeperPlannerTests
         ZookeeperServer[] desired = [new(8, "a"), new(9, "b")];
         var refused = Assert.IsType<ZookeeperPlan.Refused>(
             ZookeeperPlanner.Plan(Where, Ensemble(3), Serving(3, 3), desired));
-        Assert.Equal(["RI3528", "RI3541"], refused.Findings.Select(finding => finding.Code));
+        Assert.Equal(["RI2003", "RI3541"], refused.Findings.Select(finding => finding.Code));
 
         var renamed = ZookeeperPlanner.Plan(Where, Ensemble(1), Serving(1, 1), [new ZookeeperServer(1, "other.host")]);
         var found = Assert.Single(Assert.IsType<ZookeeperPlan.Refused>(renamed).Findings);
-        Assert.Equal("RI3603", found.Code);
+        Assert.Equal("RI4607", found.Code);
         Assert.Contains("zk-0.zk-servers", found.Text);
         Assert.Contains("other.host", found.Text);
     }

@@ -39,7 +39,7 @@ public sealed class ClusterDrainTests
     /// <summary>With two replicas instead of one, pod 2 is declared in another shard.</summary>
     [Fact]
     public async Task Check_MembersWouldChangeTheirShards_Refused() =>
-        Assert.Equal(["spec RI3310"], await CheckAsync(Single(3, 2), Single(3, 3)));
+        Assert.Equal(["spec RI4607"], await CheckAsync(Single(3, 2), Single(3, 3)));
 
     /// <summary>One StatefulSet for all: who stands keeps the shard, new pods fill the places.</summary>
     [Theory]

@@ -75,7 +75,7 @@ public sealed class ComponentFactoryTests : IMocks
         Assert.Equal(
             [
                 "RI1101 pasword", "RI1150 replicasPerShard", "RI1150 tls", "RI1150 users[0].name",
-                "RI2001 namespace", "RI2003 shards", "RI2022 resources.memory",
+                "RI2003 namespace", "RI2003 resources.memory", "RI2003 shards",
             ],
             refused.Diagnostics.Select(found => $"{found.Code} {found.Argument}").Order());
         Assert.DoesNotContain("never", refused.Message, StringComparison.OrdinalIgnoreCase);

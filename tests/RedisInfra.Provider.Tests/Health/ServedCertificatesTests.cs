@@ -32,7 +32,7 @@ public sealed class ServedCertificatesTests
     {
         var finding = Assert.Single(Findings(name, s_ca, prefix));
 
-        Assert.StartsWith($"RI4952 Secret tls: The servers' certificate isn't valid for {Host}.", finding);
+        Assert.StartsWith($"RI4940 Secret tls: The servers' certificate isn't valid for {Host}.", finding);
     }
 
     [Fact]

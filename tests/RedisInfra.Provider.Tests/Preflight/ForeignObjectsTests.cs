@@ -24,12 +24,12 @@ public sealed class ForeignObjectsTests
     public ForeignObjectsTests() => _cluster.Add("Namespace", "prod");
 
     [Theory]
-    [InlineData("Pod", Servers, "RI4720")]
-    [InlineData("StatefulSet", Servers, "RI4720")]
-    [InlineData("Deployment", Servers, "RI4720")]
-    [InlineData("Deployment", Release, "RI4720")]
-    [InlineData("Service", Servers, "RI4720")]
-    [InlineData("Service", Release, "RI4720")]
+    [InlineData("Pod", Servers, "RI4613")]
+    [InlineData("StatefulSet", Servers, "RI4613")]
+    [InlineData("Deployment", Servers, "RI4613")]
+    [InlineData("Deployment", Release, "RI4613")]
+    [InlineData("Service", Servers, "RI4613")]
+    [InlineData("Service", Release, "RI4613")]
     public async Task Create_AForeignObjectHasOrSelectsOurLabels_IsRefused(string kind, string labels, string code)
     {
         AddForeign(kind, labels);
@@ -71,7 +71,7 @@ public sealed class ForeignObjectsTests
 
         var failures = string.Concat(await PreviewAsync([], s_declared));
 
-        Assert.Matches(isRefused ? $"^RI4720 .*{kind} other" : "^$", failures);
+        Assert.Matches(isRefused ? $"^RI4613 .*{kind} other" : "^$", failures);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class ForeignObjectsTests
         AddForeign("Service", "part-of=shop");
         var labelled = s_declared.WithSpec("podLabels", Bags.Map(("app.kubernetes.io/part-of", new("shop"))));
 
-        Assert.StartsWith("RI4720", Assert.Single(await PreviewAsync(s_declared, labelled)));
+        Assert.StartsWith("RI4613", Assert.Single(await PreviewAsync(s_declared, labelled)));
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class ForeignObjectsTests
     {
         AddForeign("Pod", Servers);
 
-        Assert.StartsWith("RI4720", Assert.Single(await PreviewAsync(s_declared, s_declared)));
+        Assert.StartsWith("RI4613", Assert.Single(await PreviewAsync(s_declared, s_declared)));
     }
 
     [Fact]

@@ -110,7 +110,7 @@ public sealed class DataCheckTests
 
         var refusal = Assert.Single(await RefusalsAsync(inputs));
 
-        Assert.StartsWith("RI4625 cache-0: ", refusal);
+        Assert.StartsWith("RI4911 cache-0: The pod has to restart", refusal);
         Assert.Contains(text, refusal);
     }
 
@@ -121,7 +121,7 @@ public sealed class DataCheckTests
         _cluster.Mount("cache-0", "log-cache-0", volume: "log");
         _cluster.Break("log-cache-0", VolumeFaultKind.PvcTerminating);
 
-        Assert.StartsWith("RI4625 ", Assert.Single(await RefusalsAsync(Inputs())));
+        Assert.StartsWith("RI4911 ", Assert.Single(await RefusalsAsync(Inputs())));
     }
 
     /// <summary>The way out of the refusal ends with such a pod.</summary>
@@ -157,7 +157,7 @@ public sealed class DataCheckTests
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
 
-        Assert.StartsWith("RI4625 ", refused.Message);
+        Assert.StartsWith("RI4911 ", refused.Message);
     }
 
     [Fact]

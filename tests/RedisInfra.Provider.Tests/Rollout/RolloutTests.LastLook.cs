@@ -21,7 +21,7 @@ public sealed partial class RolloutTests
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
-        Assert.StartsWith("RI4625 cache-1-1: ", stopped.Message);
+        Assert.StartsWith("RI4911 cache-1-1: The pod has to restart", stopped.Message);
         Assert.Equal(["cache-0-0", "cache-0-1"], _restarted);
     }
 
@@ -34,7 +34,7 @@ public sealed partial class RolloutTests
         Assert.True((await DiffAsync()).Changes);
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
-        Assert.StartsWith("RI4673 StatefulSet cache-1: ", stopped.Message);
+        Assert.StartsWith("RI4901 StatefulSet cache-1: ", stopped.Message);
     }
 
     [Fact]

@@ -63,7 +63,7 @@ internal static class TestCommand
 
             if (plan != TestPlan.Quick)
             {
-                throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+                throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                     "--budget", "This option chooses the tests.", remedy: "Leave out names, --filter and --no-lab."));
             }
 

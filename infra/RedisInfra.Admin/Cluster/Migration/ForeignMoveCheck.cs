@@ -34,7 +34,7 @@ internal static class ForeignMoveCheck
                 continue;
             var slots = string.Join(", ", masters.SelectMany(view => view.Self.OpenSlots)
                 .Select(open => open.Slot).Distinct().Order().Take(5));
-            throw new DiagnosticException(ClusterErrors.ForeignMove.At(
+            throw new DiagnosticException(ServerErrors.AnotherRun.At(
                 $"Redis Cluster \"{cluster}\"",
                 $"Slots are open ({slots}), and another client is moving some at {masters[i].Member.Name}."));
         }

@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 internal static class RingStopText
 {
     public static Diagnostic Describe(string where, RingMovePhase phase, string reason) =>
-        TwemproxyErrors.MoveStopped.At(where, $"The move stopped. {reason}", State(phase), Remedy(phase));
+        ServerErrors.ChangeStopped.At(where, $"The move stopped. {reason}", State(phase), Remedy(phase));
 
     private static string State(RingMovePhase phase) => phase switch
     {

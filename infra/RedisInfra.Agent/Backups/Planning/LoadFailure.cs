@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Errors;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
@@ -59,8 +60,10 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
     public static string MessageOf(string line) => Quote(line.Split(' ', 7)[^1]);
 
     /// <summary>The finding for a file of a backup that loads, but has fewer keys than its server had.</summary>
-    public static Diagnostic LacksKeys(BackupFile file, long keys) => AgentErrors.DataDamaged.At(
-        file.Name, $"The file has {Amounts.Count(keys)} of {Amounts.Count(file.Keys, "key")}.");
+    public static Diagnostic LacksKeys(BackupFile file, long keys) => SharedErrors.FileDamaged.At(
+        file.Name,
+        $"The file has {Amounts.Count(keys)} of {Amounts.Count(file.Keys, "key")}.",
+        remedy: "Choose another backup: see docs/how-to/backups.md#when-a-test-fails.");
 
     /// <summary>
     /// The finding for a file of a backup if nothing but damage explains the failure; otherwise null. A server logs the
@@ -72,8 +75,12 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
             return null;
         if (file.Server == "" || !server.CanRead(file.WriterVersion()))
             return null;
-        return AgentErrors.DataDamaged.At(
-            file.Name, "The data in the file is corrupt.", $"The server said: {Message.TrimEnd('.')}.");
+        return SharedErrors.FileDamaged.At(
+            file.Name,
+            "The data in the file is corrupt.",
+            $"The server said: {Message.TrimEnd('.')}.",
+            remedy: "Choose another backup, or remove the damaged key from a copy of the file: see "
+                + "docs/how-to/backups.md#when-a-test-fails.");
     }
 
     /// <param name="file">The file's name.</param>

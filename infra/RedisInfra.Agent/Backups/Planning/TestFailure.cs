@@ -26,8 +26,7 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
     /// <summary>The findings with which the Job fails. The last one says what follows for the backup.</summary>
     public IReadOnlyList<Diagnostic> Report() => [.. Findings.Distinct().Select(WithoutAdviceForRestores), Verdict()];
 
-    private static bool IsDamage(Diagnostic finding) =>
-        finding.Is(SharedErrors.FileDamaged) || finding.Is(AgentErrors.DataDamaged);
+    private static bool IsDamage(Diagnostic finding) => finding.Is(SharedErrors.FileDamaged);
 
     /// <summary>A test has no arguments of a restore, and up doesn't continue it.</summary>
     private static Diagnostic WithoutAdviceForRestores(Diagnostic finding)

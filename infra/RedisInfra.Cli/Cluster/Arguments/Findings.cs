@@ -16,7 +16,7 @@ internal sealed class Findings
 
     /// <summary>An option is missing, or doesn't fit another option.</summary>
     public void Mismatch(string option, string text, string remedy) =>
-        Add(CommandLineErrors.OptionsDontFit.At(option, text, remedy: remedy));
+        Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
 
     public void Add(Diagnostic error) => _errors.Add(error);
 

@@ -102,9 +102,10 @@ internal static class FormationRefusals
                 var contested = owners[i].Self.Slots.Intersect(owners[j].Self.Slots);
                 if (contested.IsEmpty || AreOfOneCluster(input, owners[i], owners[j]))
                     continue;
-                yield return ClusterErrors.TwoClusters.At(
+                yield return ClusterErrors.MemberCannotRejoin.At(
                     Where(input),
                     $"{owners[i].Member.Name} and {owners[j].Member.Name} both own slots {contested}.",
+                    cause: "One of them isn't known to the cluster of the other, so they are parts of two clusters.",
                     remedy: OneStartsOver(input, [owners[i], owners[j]]));
             }
         }
@@ -139,7 +140,7 @@ internal static class FormationRefusals
         var cause = input.IsCovered
             ? "Becoming a replica would delete these keys."
             : "Some slots have no owner, so the cluster is incomplete, and forming it could lose these keys.";
-        yield return ClusterErrors.MemberHasKeys.At(
+        yield return ServerErrors.UnexpectedKeys.At(
             Where(input, members),
             members.Count == 1 ? $"This member has {keys}." : $"These members have {keys} together.",
             cause,

@@ -56,9 +56,12 @@ internal static class FillChecks
 
     private static IEnumerable<Diagnostic> Unlocated(RebalanceDraft draft) => draft.Load.UnlocatedBytes
         .OrderBy(master => master.Key, StringComparer.Ordinal)
-        .Select(master => ClusterErrors.MemoryNotLocated.At(
+        .Select(master => ClusterErrors.MemoryUnknown.At(
             draft.Input.Where,
-            $"The keys that were sampled at {master.Key} don't explain {Amounts.Bytes(master.Value)} of its memory."));
+            $"The keys that were sampled at {master.Key} don't explain {Amounts.Bytes(master.Value)} of its memory.",
+            cause: "The plan assumes that this memory is spread over all keys. If it is in a few large keys, the "
+                + "estimates are wrong, and the shards may stay unevenly filled.",
+            remedy: "Look for large keys with redis-cli --memkeys, and allow MEMORY USAGE and SCAN for the user."));
 
     private static long[] Shares(RebalanceInput input, ImmutableArray<ShardFill> fill)
     {

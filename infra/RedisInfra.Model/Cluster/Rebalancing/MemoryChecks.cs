@@ -27,7 +27,10 @@ internal static class MemoryChecks
             .Where(group => !draft.Load.Memory.ContainsKey(group.Key) && !draft.Input.AssumedNewMembers.Contains(
                 group.Key))
             .Select(group => ClusterErrors.MemoryUnknown.At(
-                draft.Input.Where, $"The memory of {group.Key} isn't known."));
+                draft.Input.Where,
+                $"The memory of {group.Key} isn't known.",
+                cause: "The moved keys may not fit.",
+                remedy: "Allow INFO and CONFIG GET for the configured user."));
 
     private static IEnumerable<IGrouping<string, SlotMove>> ByDestination(RebalanceDraft draft) =>
         draft.Moves.GroupBy(move => move.To.Name, StringComparer.Ordinal)

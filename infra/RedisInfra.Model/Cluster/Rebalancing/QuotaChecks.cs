@@ -13,7 +13,7 @@ internal static class QuotaChecks
         {
             if (planned[i].Shard is not { } shard || draft.Quotas.Counts[i] > 0 || shard.Weight == 0)
                 continue;
-            yield return ServerErrors.InvalidWeight.At(
+            yield return ArgumentErrors.InvalidValue.At(
                 draft.Input.Where,
                 $"With weight {shard.Weight}, shard {shard.Index} would get none of the 16,384 slots.",
                 remedy: "Increase its weight, or decrease the others.");
@@ -21,7 +21,7 @@ internal static class QuotaChecks
         foreach (var master in planned.Where(master =>
             master is { Weight: > 0, View.KeyCount: > 0, Owned.IsEmpty: true }))
         {
-            yield return ClusterErrors.MemberHasKeys.At(
+            yield return ServerErrors.UnexpectedKeys.At(
                 draft.Input.Where,
                 $"{master.Name} has {Amounts.Count(master.View!.KeyCount, "key")}, but owns no slots.",
                 cause: "These keys would mix with those that are moved to it.",

@@ -27,7 +27,7 @@ internal static class TaskChecks
         var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft, task, spare)).ToList();
         if (foreign.Count == 0)
             return new RebalanceResult.NotReady(Amounts.Clauses(tasks.Select(task => Text(draft.Input, task))));
-        return new RebalanceResult.Refused([.. foreign.Select(task => ClusterErrors.ForeignMove.At(
+        return new RebalanceResult.Refused([.. foreign.Select(task => ServerErrors.AnotherRun.At(
             draft.Input.Where, $"{Text(draft.Input, task)}, which isn't part of the plan."))]);
     }
 

@@ -78,9 +78,11 @@ internal static class RemovalChecks
         }
         var name = Amounts.List(input.Unreachable.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
-        yield return ClusterErrors.LeavingOwnerUnreachable.At(
+        yield return ServerErrors.Unreachable.At(
             input.Where,
-            $"{name}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}.");
+            $"{name}, and slots {uncovered} belong to {owner.Record.Id.Short} at {owner.Record.Address}.",
+            cause: "Only the owner can move its slots, and it has no replica that could be promoted.",
+            remedy: "Start that member again and run up. The member is removed when its slots have moved.");
     }
 
     private static IEnumerable<Diagnostic> UndeclaredPeers(RemovalInput input) =>
@@ -97,7 +99,7 @@ internal static class RemovalChecks
     private static IEnumerable<Diagnostic> Outsiders(RemovalInput input) =>
         input.Leaving.Where(view => !input.BelongedToCluster(view))
             .Where(view => input.Observed.HasOwnData(view) || !view.Self.Slots.IsEmpty)
-            .Select(view => ClusterErrors.MemberHasKeys.At(
+            .Select(view => ServerErrors.UnexpectedKeys.At(
                 $"{input.Where}, member {view.Member.Name}",
                 $"This server isn't part of the cluster, and has {input.Observed.DescribeOwnData(view)} and "
                     + $"{Amounts.Count(view.Self.Slots.Count, "slot")}.",
@@ -108,9 +110,10 @@ internal static class RemovalChecks
     /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
     private static IEnumerable<Diagnostic> ForgottenOwners(RemovalInput input) =>
         input.Leaving.Where(view => input.BelongedToCluster(view) && !input.IsKnown(view) && !view.Self.Slots.IsEmpty)
-            .Select(view => ClusterErrors.ForgottenOwner.At(
+            .Select(view => ClusterErrors.MemberCannotRejoin.At(
                 $"{input.Where}, member {view.Member.Name}",
                 $"The cluster has forgotten this member, which has been promoted and claims slots {view.Self.Slots}.",
+                cause: "Clients may have written both to this member and to the cluster's owner of its slots.",
                 remedy: "Stop its clients, and copy the keys that are newer there to the cluster. "
                     + $"{DestructiveAdvice.ResetMember(view.Member.Name, Evidence.None)}. Then run the command "
                     + "again."));
@@ -129,9 +132,11 @@ internal static class RemovalChecks
     private static IEnumerable<Diagnostic> OpenAtSwitchover(RemovalInput input) =>
         input.Leaving.Where(input.NeedsSwitchover).Concat(input.MembersChangingShard.Where(input.OwnsOldShard))
             .Where(view => !view.Self.OpenSlots.IsEmpty)
-            .Select(view => ClusterErrors.OpenSlotsBeforeSwitchover.At(
+            .Select(view => PlacementErrors.KeysAreMoving.At(
                 $"{input.Where}, member {view.Member.Name}",
-                $"This master needs a switchover, and has {Amounts.Count(view.Self.OpenSlots.Length, "open slot")}."));
+                $"This master needs a switchover, and has {Amounts.Count(view.Self.OpenSlots.Length, "open slot")}.",
+                cause: "The replica that is promoted wouldn't know about them.",
+                remedy: "Finish the interrupted move with redisinfra cluster repair, and run the command again."));
 
     /// <summary>Waits for the replica of a dead owner to be promoted.</summary>
     private static string? FailoverDue(RemovalInput input)

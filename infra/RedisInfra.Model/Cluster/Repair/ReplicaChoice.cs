@@ -29,10 +29,11 @@ internal static class ReplicaChoice
             var master = MasterAtEndOfChain(observed, replica);
             if (master is null && observed.HasOwnData(replica))
             {
-                unrepaired.Add(ClusterErrors.OrphanedReplica.At(
+                unrepaired.Add(ClusterErrors.MemberCannotRejoin.At(
                     $"{where}, member {replica.Member.Name}",
                     $"This member replicates {MasterOf(observed, replica)}, which is gone, and has "
                         + $"{observed.DescribeOwnData(replica)}.",
+                    cause: "Following another master would delete them, and they may not exist anywhere else.",
                     remedy: $"{DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)}."));
                 continue;
             }

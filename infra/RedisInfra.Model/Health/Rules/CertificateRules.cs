@@ -24,7 +24,11 @@ internal sealed class CertificateRules(Observation observation, PodRoster roster
         }
 
         Finding Refused(string text) =>
-            Finding.About($"Secret {certificate.Secret}", HealthLevel.Failing, HealthErrors.CertificateRefused, text);
+            Finding.About(
+                $"Secret {certificate.Secret}", HealthLevel.Failing, HealthErrors.CertificateInvalid,
+                text,
+                remedy: "If the certificate is your own or from an issuer, see docs/how-to/tls.md. Otherwise run "
+                    + "`redisinfra up`, which restores the generated certificate.");
     }
 
     /// <summary>An ensemble has no binding. Its servers are reached by the names of their pods.</summary>

@@ -90,7 +90,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         var text = now > invalid.NotAfter
             ? $"The certificate {invalid.Key} expired on {Format(invalid.NotAfter)}."
             : $"The certificate {invalid.Key} is only valid from {Format(invalid.NotBefore)}.";
-        var message = HealthErrors.CertificateExpired.At($"Secret {invalid.Secret}", text);
+        var message = HealthErrors.CertificateInvalid.At($"Secret {invalid.Secret}", text);
         return new Finding(HealthLevel.Failing, message) { Subjects = [pod.Name] };
     }
 

@@ -78,7 +78,7 @@ internal static class ServerRules
         if (health.Disk is { } disk && IsNearlyFull(disk, info))
         {
             var text = $"Only {Amounts.Bytes(disk.FreeBytes)} of {Amounts.Bytes(disk.TotalBytes)} are free.";
-            yield return Risk(HealthErrors.DiskNearlyFull, text);
+            yield return Risk(HealthErrors.DiskFull, text);
         }
 
         if (health.DiskError is { } error)

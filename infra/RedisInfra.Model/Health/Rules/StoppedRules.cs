@@ -39,6 +39,6 @@ internal sealed class StoppedRules(Declaration declaration, Observation observat
     }
 
     private static Finding Expired(ObservedCertificate certificate) => Finding.About(
-        $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateExpired,
+        $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateInvalid,
         $"The certificate {certificate.Key} expired on {PodRules.Format(certificate.NotAfter)}.");
 }

@@ -88,7 +88,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
             if (failed > 0 && failed * 2 >= masters.Count)
             {
                 var text = $"{failed} of {masters.Count} masters are down, so the cluster can't elect new ones.";
-                return new(HealthLevel.Failing, HealthErrors.MajorityLost.At(name, text, remedy: PromoteReplicas));
+                return new(HealthLevel.Failing, HealthErrors.NotServing.At(name, text, remedy: PromoteReplicas));
             }
 
             // One member's suspicion may only be a timeout on a busy machine.
@@ -155,7 +155,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         if (views.Watching.Any(sentinel => sentinel.QuorumProblem is not null))
         {
             const string Text = "Too few Sentinels reach each other to elect a new master.";
-            yield return new(HealthLevel.AtRisk, HealthErrors.MajorityLost.At(where, Text));
+            yield return new(HealthLevel.AtRisk, HealthErrors.NotServing.At(where, Text));
         }
     }
 
@@ -219,7 +219,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         if (answering.Count > 0 && leaderless.Count == answering.Count)
         {
             const string Text = "The servers have no leader, so none of them serves.";
-            yield return new(HealthLevel.Failing, HealthErrors.MajorityLost.At(name, Text));
+            yield return new(HealthLevel.Failing, HealthErrors.NotServing.At(name, Text));
             yield break;
         }
 

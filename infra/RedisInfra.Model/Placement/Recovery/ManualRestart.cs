@@ -32,7 +32,7 @@ public static class ManualRestart
     /// <summary>The findings that a broken pod causes. Such a pod serves nobody, and a restart may repair it.</summary>
     private static readonly DiagnosticDescriptor[] s_causedByBrokenPod =
     [
-        HealthErrors.PodNotReady, HealthErrors.RefusesClients, HealthErrors.NotServing, HealthErrors.MajorityLost,
+        HealthErrors.PodNotReady, HealthErrors.RefusesClients, HealthErrors.NotServing, HealthErrors.NotServing,
         HealthErrors.TopologyDiffers,
     ];
 
@@ -112,7 +112,9 @@ public static class ManualRestart
 
     private static Diagnostic DescribeUnknown(string name, IReadOnlyList<string> known)
     {
-        var remedy = Spelling.Nearest(name, known) is { } meant ? $"Did you mean \"{meant}\"?" : null;
-        return RolloutErrors.UnknownPod.At(name, remedy: remedy);
+        var remedy = Spelling.Nearest(name, known) is { } meant
+            ? $"Did you mean \"{meant}\"?"
+            : "Correct the name. `redisinfra status` lists the pods.";
+        return CommandLineErrors.UnknownName.At(name, "The deployment has no pod with this name.", remedy: remedy);
     }
 }

@@ -40,8 +40,15 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         if (candidates.Find(replica => replica!.ReadInfo() is null) is { } unanswered)
             throw new DiagnosticException(PlacementErrors.SurvivorUnchecked.At(unanswered.Name));
 
-        var text = isReplicaNamed ? $"{pod} isn't a current copy of this master, or may not be promoted." : null;
-        throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));
+        var text = isReplicaNamed
+            ? $"{pod} isn't a current copy of this master, or may not be promoted."
+            : "This master has no replica that is up to date and may be promoted.";
+        throw new DiagnosticException(ServerErrors.NoReplicaToPromote.At(
+            shard.Master,
+            text,
+            cause: "A replica must be ready, hear its master, have its keys, and have a replica-priority above 0.",
+            remedy: "Find the reason with `redisinfra status`, and run the command again when the replica has "
+                + "caught up."));
     }
 
     /// <summary>The nodes and zones that only have half of a cluster's masters or more after the switchover.</summary>
@@ -74,7 +81,10 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         var problem = pod is null
             ? "No pod is named"
             : $"{pod} doesn't answer, or is neither a master that serves nor a replica that may be promoted";
-        throw new DiagnosticException(PlacementErrors.NoShardChosen.At(name, $"{problem}. Masters: {masters}."));
+        throw new DiagnosticException(CommandLineErrors.UnknownName.At(
+            name,
+            $"{problem}. Masters: {masters}.",
+            remedy: "Name the replica to promote, or the master to relieve. `redisinfra status` shows the roles."));
     }
 
     private static IEnumerable<ServingShard> ShardsOf(ObservedTopology topology)

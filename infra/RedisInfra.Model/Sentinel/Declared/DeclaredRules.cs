@@ -26,7 +26,7 @@ internal static class DeclaredRules
         var cause = count < FewestSentinels
             ? "No majority is left if one fails."
             : $"{count - 1} would tolerate as many failures, and half of them isn't a majority.";
-        yield return ServerErrors.InvalidVoterCount.At(
+        yield return ArgumentErrors.InvalidValue.At(
             set.Where,
             $"The set has {Amounts.Count(count, "Sentinel")}.",
             cause,
@@ -38,7 +38,7 @@ internal static class DeclaredRules
         var count = set.Sentinels.Length;
         if (set.Quorum >= MinQuorum && set.Quorum < count)
             yield break;
-        yield return SentinelErrors.InvalidQuorum.At(
+        yield return ArgumentErrors.InvalidValue.At(
             set.Where,
             $"The quorum is {set.Quorum} of {Amounts.Count(count, "Sentinel")}.",
             cause: QuorumRisk(set.Quorum, count),
@@ -59,16 +59,18 @@ internal static class DeclaredRules
         var replicas = set.Members.Length - 1;
         if (set.Members.Length < MinMembers)
         {
-            yield return SentinelErrors.InvalidMembers.At(
+            yield return ArgumentErrors.InvalidValue.At(
                 set.Where,
-                $"The set has {Amounts.Count(set.Members.Length, "server")}, so no replica could replace the master.");
+                $"The set has {Amounts.Count(set.Members.Length, "server")}, so no replica could replace the master.",
+                remedy: "Declare two or more separate servers, or use a single server without Sentinel.");
         }
         if (set.MinReplicas is { } minReplicas && (minReplicas < 0 || minReplicas > Math.Max(replicas, 0)))
         {
-            yield return ServerErrors.TooFewReplicasToWrite.At(
+            yield return ArgumentErrors.Conflict.At(
                 set.Where,
                 $"The set has {Amounts.Count(Math.Max(replicas, 0), "replica")}, "
                     + $"and min-replicas-to-write is {minReplicas}.",
+                cause: "The master would refuse all writes.",
                 remedy: $"Set it to {Math.Max(replicas - 1, 0)}, which tolerates a failure, or declare more members.");
         }
     }
@@ -78,20 +80,26 @@ internal static class DeclaredRules
         var instances = set.Members.Concat(set.Sentinels).ToList();
         foreach (var duplicates in instances.GroupBy(instance => instance.Name).Where(group => group.Count() > 1))
         {
-            yield return SentinelErrors.InvalidMembers.At(
+            yield return ArgumentErrors.InvalidValue.At(
                 set.Where, $"The name {duplicates.Key} is used {duplicates.Count()} times.",
                 remedy: "Give each its own name.");
         }
         foreach (var duplicates in instances.GroupBy(instance => instance.Endpoint).Where(group => group.Count() > 1))
         {
-            yield return SentinelErrors.InvalidMembers.At(
+            yield return ArgumentErrors.InvalidValue.At(
                 set.Where,
                 $"{Amounts.List(duplicates.Select(member => member.Name))} have the same address "
                     + $"{duplicates.Key}.",
                 remedy: "Give each its own host or port.");
         }
         if (set.MasterName.Length == 0 || set.MasterName.Any(letter => !IsPlain(letter)))
-            yield return SentinelErrors.InvalidMasterName.At(set.Where);
+        {
+            yield return ArgumentErrors.InvalidValue.At(
+                set.Where,
+                "The name of the master isn't made of letters, digits, dots, hyphens and underscores.",
+                cause: "Sentinel refuses other characters, or reads them as a pattern.",
+                remedy: "Give the master another name.");
+        }
     }
 
     private static bool IsPlain(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_';

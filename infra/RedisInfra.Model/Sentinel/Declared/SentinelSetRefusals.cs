@@ -87,9 +87,10 @@ internal static class SentinelSetRefusals
             if (!IsUndeclared(view, replica.Follows) || !FollowsOtherSet(view, replica))
                 continue;
 
-            yield return SentinelErrors.ReplicaOfAnotherSet.At(
+            yield return ServerErrors.UnexpectedKeys.At(
                 $"server {replica.Endpoint}",
                 $"This server replicates {replica.Follows}, which isn't declared.",
+                cause: "It has the data of another set.",
                 remedy: "Declare that server, or detach this one with REPLICAOF NO ONE. It can only join without keys. "
                     + $"{DestructiveAdvice.EmptyServer(replica.Endpoint, Evidence.None)}.");
         }
@@ -116,9 +117,10 @@ internal static class SentinelSetRefusals
         {
             var names = string.Join(" and ", masters.Select(
                 server => $"{server.Endpoint} with {Amounts.Count(server.Keys, "key")}"));
-            yield return SentinelErrors.SeveralMastersHaveKeys.At(
+            yield return ServerErrors.UnexpectedKeys.At(
                 view.Declared.Where,
                 isWatched ? $"No Sentinel knows these masters: {names}." : $"Several servers are masters: {names}.",
+                cause: "A master that becomes a replica loses its keys.",
                 remedy: "Only one master can keep its keys. "
                     + $"{DestructiveAdvice.EmptyServer("these masters", Evidence.None)}.");
         }

@@ -24,7 +24,7 @@ public static class RingChecks
         var weights = pool.Servers.Sum(server => (long)server.Weight);
         if (pool.Distribution == RingDistribution.Modula && weights > MaxModulaWeights)
         {
-            yield return ServerErrors.InvalidWeight.At(
+            yield return ArgumentErrors.InvalidValue.At(
                 where,
                 $"The sum of the weights is {Amounts.Count(weights)}, and modula supports at most "
                     + $"{Amounts.Count(MaxModulaWeights)}.",

@@ -15,7 +15,7 @@ internal static class RingWarnings
         var warnings = ImmutableArray.CreateBuilder<Diagnostic>();
         var where = $"pool \"{to.Name}\"";
         if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
-            warnings.Add(TwemproxyErrors.DistributionWarning.At(where));
+            warnings.Add(ArgumentErrors.PoorDistribution.At(where));
         AddMisplacedKeys(warnings, where, change, load);
         return warnings.ToImmutable();
     }

@@ -32,7 +32,7 @@ public sealed class RebalanceLimitsTests
 
     [Fact]
     public void Plan_ADestinationWhoseMemoryIsNotKnown_IsAWarning() =>
-        Assert.Equal(["RI3226"], Warnings(Growing(), Load()));
+        Assert.Equal(["RI3225"], Warnings(Growing(), Load()));
 
     /// <summary>Hazard 9: a quarter of a node timeout of 15 s at 50 MB/s is 187,500,000 bytes.</summary>
     [Theory]
@@ -165,7 +165,7 @@ public sealed class RebalanceLimitsTests
 
         var result = cluster.Plan(request with { Desired = request.Desired.WithWeights([int.MaxValue, 1, 1]) });
 
-        Assert.Contains("weight 1, shard 2", Refusal("RI3210", result));
+        Assert.Contains("weight 1, shard 2", Refusal("RI2003", result));
     }
 
     /// <summary>It has the smallest remainder, and with none of the slots it would be no master.</summary>

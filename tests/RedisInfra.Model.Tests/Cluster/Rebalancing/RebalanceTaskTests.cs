@@ -32,7 +32,7 @@ public sealed class RebalanceTaskTests
         var refused = Assert.IsType<RebalanceResult.Refused>(cluster.Plan(cluster.Request()));
 
         var found = Assert.Single(refused.Diagnostics);
-        Assert.Equal("RI3252", found.Code);
+        Assert.Equal("RI3255", found.Code);
         Assert.Contains($"{from} is moving slots {slots} to {to} (sending)", found.Text);
     }
 

@@ -77,7 +77,7 @@ public sealed class ChangeOfShardTests
 
         var refused = Assert.IsType<RemovalResult.Refused>(Plan(cluster, new() { ["a-2"] = 2 }, s_leaving));
 
-        Assert.Contains(refused.Diagnostics, found => found.Code == "RI3307");
+        Assert.Contains(refused.Diagnostics, found => found.Code == "RI5159");
     }
 
     [Theory]

@@ -140,7 +140,7 @@ public sealed class RemovalPlanTests
         var cluster = StandingCluster.Even(4);
         Down(cluster, "d-0", NodeFlags.Failed);
 
-        AssertRefused("RI3302", Plan(cluster, "d-0"));
+        AssertRefused("RI3540", Plan(cluster, "d-0"));
     }
 
     [Fact]
@@ -195,7 +195,7 @@ public sealed class RemovalPlanTests
         var cluster = StandingCluster.Even(3, 2);
         (cluster["b-2"].IsForgotten, cluster["b-2"].Master, cluster["b-2"].Slots) = (true, null, cluster["b-0"].Slots);
 
-        AssertRefused("RI3316", Plan(cluster, "b-2"));
+        AssertRefused("RI3012", Plan(cluster, "b-2"));
     }
 
     [Fact]
@@ -213,7 +213,7 @@ public sealed class RemovalPlanTests
         var cluster = StandingCluster.Even(3, 1);
         cluster["b-0"].Open.Add(new OpenSlot(6000, OpenSlotDirection.Migrating, cluster["a-0"].Id));
 
-        AssertRefused("RI3307", Plan(cluster, "b-0"));
+        AssertRefused("RI5159", Plan(cluster, "b-0"));
     }
 
     [Fact]

@@ -149,7 +149,7 @@ public class RepairPlannerTests
         if (moves)
             AssertFollows(cluster, ("b-1", "b-0"));
         else
-            Assert.Equal("RI3406", Plan(cluster).UnrepairedProblems[0].Code);
+            Assert.Equal("RI3012", Plan(cluster).UnrepairedProblems[0].Code);
     }
 
     [Theory]
@@ -167,7 +167,7 @@ public class RepairPlannerTests
         if (moves)
             AssertFollows(cluster, ("b-1", "b-0"));
         else
-            Assert.Equal("RI3406", Plan(cluster).UnrepairedProblems[0].Code);
+            Assert.Equal("RI3012", Plan(cluster).UnrepairedProblems[0].Code);
     }
 
     [Fact]

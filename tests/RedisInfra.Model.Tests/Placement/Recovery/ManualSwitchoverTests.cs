@@ -24,11 +24,11 @@ public sealed class ManualSwitchoverTests
     }
 
     [Theory]
-    [InlineData("c-1-1", "master_link_status:down", "RI5158")]
-    [InlineData("c-1-1", "master_last_io_seconds_ago:50", "RI5158")]
-    [InlineData("c-1-1", "db0:keys=3", "RI5158")]
-    [InlineData("c-9-9", "", "RI5157")]
-    [InlineData(null, "", "RI5157")]
+    [InlineData("c-1-1", "master_link_status:down", "RI3305")]
+    [InlineData("c-1-1", "master_last_io_seconds_ago:50", "RI3305")]
+    [InlineData("c-1-1", "db0:keys=3", "RI3305")]
+    [InlineData("c-9-9", "", "RI6070")]
+    [InlineData(null, "", "RI6070")]
     public void Plan_NoCurrentCopyNamed_IsRefused(string? pod, string change, string code)
     {
         var observation = new Scene { Changes = { ["c-1-1"] = change } }.Observe();

@@ -93,7 +93,7 @@ public sealed class RingPlannerTests
         var plan = Steps(Pools.Numbered(3), to);
 
         var warning = Assert.Single(plan.Warnings);
-        Assert.Equal(("RI3434", Severity.Warning), (warning.Code, warning.Severity));
+        Assert.Equal(("RI2153", Severity.Warning), (warning.Code, warning.Severity));
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class RingPlannerTests
 
         var refused = Assert.IsType<RingResult.Refused>(PlanWithoutKeys(from, to));
 
-        Assert.Equal(["RI3210", "RI3210"], refused.Diagnostics.Select(found => found.Code));
+        Assert.Equal(["RI2003", "RI2003"], refused.Diagnostics.Select(found => found.Code));
         Assert.Equal("the declared ring of pool \"cache\"", refused.Diagnostics[1].Where);
         Assert.Contains("1,000,001", refused.Diagnostics[1].Text);
     }
