@@ -119,7 +119,7 @@ internal sealed partial class FakeKubernetes
 
     /// <summary>
     /// Creates or updates an object, and returns the stored copy. No field has an owner here: the manifest's metadata
-    /// is merged into the object, and its other top-level fields replace those of the object.
+    /// is merged into the object, and its other top-level fields replace the stored fields.
     /// </summary>
     public JsonObject Apply(JsonObject manifest)
     {
