@@ -1,7 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using RedisInfra.Cli.Common;
 using RedisInfra.Kubernetes;
+using YamlDotNet.RepresentationModel;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -21,6 +23,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new();
+    private readonly Stack<IAsyncDisposable> _owned = [];
     private KubeClient _api = null!;
     private Task<CliResult>? _outputs;
     private DateTime _stateWrittenAt;
@@ -30,6 +33,11 @@ internal sealed partial class CliProject : IAsyncDisposable
     public LabNamespace Place => _namespace;
 
     public string Folder => _folder;
+
+    /// <summary>A folder on the lab's NFS export for this project: /export/NAMESPACE. Tests create it.</summary>
+    public string NfsFolder => Path.Combine(Lab.NfsExport, Namespace);
+
+    public IEnumerable<object> Owned => _owned;
 
     public string StackFile => Path.Combine(_folder, $"Pulumi.{Stack}.yaml");
 
@@ -135,6 +143,37 @@ internal sealed partial class CliProject : IAsyncDisposable
             StringComparison.Ordinal));
     }
 
+    /// <summary>Changes one setting in the stack file, and keeps all others.</summary>
+    /// <param name="path">Such as "orders.resources.memory". Just a name stands for a whole deployment.</param>
+    /// <param name="yaml">The new value; null removes the setting.</param>
+    public void Set(string path, string? yaml)
+    {
+        var file = ParseYaml(File.ReadAllText(StackFile));
+        var names = path.Split('.');
+        var parent = (YamlMappingNode)file["config"]["redis-infra:redis"];
+        foreach (var name in names[..^1])
+        {
+            parent.Children.TryAdd(name, new YamlMappingNode());
+            parent = (YamlMappingNode)parent[name];
+        }
+
+        if (yaml is null)
+            parent.Children.Remove(names[^1]);
+        else
+            parent.Children[names[^1]] = ParseYaml(yaml);
+
+        using var writer = File.CreateText(StackFile);
+        new YamlStream(new YamlDocument(file)).Save(writer, assignAnchors: false);
+    }
+
+    /// <summary>Disposes of something, such as a client or an S3 server, together with the project.</summary>
+    public T Own<T>(T owned)
+        where T : IAsyncDisposable
+    {
+        _owned.Push(owned);
+        return owned;
+    }
+
     /// <summary>Starts a command for this stack. The verb may include a subcommand.</summary>
     public CliRun Start(string verb, params string[] more)
     {
@@ -201,9 +240,25 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        foreach (var owned in _owned)
+            await owned.DisposeAsync();
         await _api.DisposeAsync();
         await _namespace.DisposeAsync();
         Directory.Delete(_folder, recursive: true);
+        if (Directory.Exists(NfsFolder))
+            await DeleteNfsFolderAsync();
+    }
+
+    /// <summary>The servers of deleted pods write their last files for another moment.</summary>
+    private Task DeleteNfsFolderAsync() => Poll.UntilAsync(
+        async () => await Child.RunAsync("rm", ["-rf", NfsFolder], _ => { }, CancellationToken.None) == 0,
+        Poll.Healing, () => $"the deletion of {NfsFolder}");
+
+    private static YamlNode ParseYaml(string text)
+    {
+        var stream = new YamlStream();
+        stream.Load(new StringReader(text));
+        return stream.Documents[0].RootNode;
     }
 
     /// <summary>Adds the settings for placement, and allows this machine and the client outside to connect.</summary>

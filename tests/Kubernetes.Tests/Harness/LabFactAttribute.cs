@@ -2,7 +2,7 @@ namespace Kubernetes.Tests.Harness;
 
 /// <summary>A test against the lab's Kubernetes; skipped, with the reason, only where no lab is possible.</summary>
 [AttributeUsage(AttributeTargets.Method)]
-public sealed class LabFactAttribute : FactAttribute
+public class LabFactAttribute : FactAttribute
 {
     public LabFactAttribute()
     {
