@@ -138,6 +138,37 @@ public sealed class TakeoverTests : TakeoverFixture
         }
     }
 
+    /// <summary>Every shard has all keys, so a copy of those that no client sees would show in the count.</summary>
+    [Fact]
+    public async Task PoolOfANutcrackerFile_EachKeyComesFromOneShard_AndAllShardsAreFenced()
+    {
+        await using var old = await StartAsync(Twemproxy);
+        await using var desired = await StartAsync(Cluster);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendToMastersAsync([.. Enumerable.Range(0, 100).Select(i => RespCommand.Create("INCR", $"{i}:key"))]);
+
+        var summary = await scene.Run.RunAsync(Token);
+
+        Assert.Equal(100, await desired.CountKeysAsync());
+        Assert.Contains("but not 200 keys", summary);
+        for (var shard = 0; shard < old.Shards; shard++)
+            Assert.Equal("NOREPLICAS", await WriteAsync(old, shard));
+    }
+
+    [Fact]
+    public async Task SourceOnlySpeaksTls_IsTakenOverWithTheFilesOfItsSecret()
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await old.SendAsync(0, "SET a 1");
+        scene.Site.Source = new() { Tls = TlsSettings.FromSecret(old.TlsFiles.ToDictionary()) };
+
+        Assert.Contains("Writers waited", await scene.Run.RunAsync(Token));
+
+        Assert.Equal("1", (await desired.SendAsync(0, "GET a")).Text);
+    }
+
     [Fact]
     public async Task TargetsReplicaIsDisconnected_TheSourceIsOnlyFencedWhenItHasTheKeys()
     {

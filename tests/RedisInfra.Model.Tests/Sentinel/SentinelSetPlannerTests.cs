@@ -35,6 +35,14 @@ public class SentinelSetPlannerTests
     }
 
     [Fact]
+    public void Plan_FencedByATakeover_LeavesTheFence()
+    {
+        var fence = Master(0).Settings.SetItem("min-replicas-to-write", "99").SetItem("min-replicas-max-lag", "4711");
+
+        Assert.Equal(["RI8012"], Refusals(Plan(Running().With(Master(0) with { Settings = fence }))));
+    }
+
+    [Fact]
     public void Plan_NobodyWatches_WaitsForTheAgents()
     {
         Assert.Equal(["RI3502", "RI3502", "RI3502"], Waits(Plan(Fresh(0, 0, 0))));

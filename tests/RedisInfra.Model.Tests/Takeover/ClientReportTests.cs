@@ -29,6 +29,14 @@ public class ClientReportTests
     }
 
     [Fact]
+    public void Plan_AnotherMasterName_IsRefused() =>
+        Refuses(new() { Target = { MasterName = "new" } }, "set masterName to old");
+
+    [Fact]
+    public void Plan_TlsWithAGeneratedCa_IsRefused() =>
+        Refuses(new() { IsTls = true, Target = { HasOwnCa = true } }, "trust a new CA");
+
+    [Fact]
     public void Plan_AClientInAnotherNamespace_IsRefused() =>
         Refuses(new() { Web = WebIn("far", "HOST=master.shop") }, "would block far/web-1");
 
