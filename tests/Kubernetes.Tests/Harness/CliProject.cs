@@ -162,8 +162,10 @@ internal sealed partial class CliProject : IAsyncDisposable
         else
             parent.Children[names[^1]] = ParseYaml(yaml);
 
-        using var writer = File.CreateText(StackFile);
+        using var writer = new StringWriter();
         new YamlStream(new YamlDocument(file)).Save(writer, assignAnchors: false);
+        // A stack file that people write has no marker for the end of the document.
+        File.WriteAllText(StackFile, $"{writer}".Replace("\n...\n", "\n"));
     }
 
     /// <summary>Disposes of something, such as a client or an S3 server, together with the project.</summary>

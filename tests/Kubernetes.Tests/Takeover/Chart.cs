@@ -4,73 +4,88 @@ namespace Kubernetes.Tests.Takeover;
 /// <param name="Folder">The folder of the chart.</param>
 /// <param name="Servers">The labels of the pods with servers.</param>
 /// <param name="Aliases">The Services that clients use. Writers use the first one.</param>
-public sealed record Chart(string Folder, string Servers, params string[] Aliases)
+internal sealed record Chart(string Folder, string Servers, params string[] Aliases)
 {
-    internal const string Release = "shop";
-    internal const string Password = "tEnLetters";
+    public const string Release = "shop";
+    public const string Password = "tEnLetters";
+    public const string Certificate = "shop-redis-crt";
 
-    internal static Chart Replication { get; } =
-        new("redis", "helm.sh/chart=redis-1.0.0", "shop-redis-master", "shop-redis-replicas")
-        {
-            Secret = ("shop-redis", "redis-password"),
-        };
+    private const string UserPassword = "the-password-of-the-application";
+    private const string UserRules = "~* &* +@all -@admin";
 
-    internal static Chart SingleServer { get; } =
-        Replication with { Values = ["replicas=0"], Aliases = ["shop-redis-master"] };
+    /// <summary>A master with a replica, as Bitnami's chart installs them by default.</summary>
+    private static readonly Chart s_replication =
+        new("redis", "helm.sh/chart=redis-1.0.0", "shop-redis-master", "shop-redis-replicas");
 
-    internal static Chart Application { get; } = Replication with { Folder = "application" };
+    private static readonly (string, string?)[] s_standalone = [("topology", "standalone"), ("replicasPerShard", null)];
 
-    internal static Chart Sentinel { get; } = Replication with
+    public static Chart SingleServer { get; } =
+        s_replication with { Values = ["replicas=0"], Aliases = ["shop-redis-master"] };
+
+    public static Chart Sentinel { get; } = s_replication with
     {
         Values = ["sentinel=true"],
         Aliases = ["shop-redis"],
         HasSentinels = true,
-        ClientOptions = "26379,serviceName=mymaster",
+        ClientOptions = $"26379,serviceName=mymaster,password={Password}",
     };
 
-    internal static Chart Cluster { get; } =
-        new("redis-cluster", "helm.sh/chart=redis-cluster-1.0.0", "shop-redis-cluster")
-        {
-            Secret = ("shop-redis-cluster", "redis-password"),
-            IsCluster = true,
-        };
-
-    internal static Chart RedisHa { get; } = new("redis-ha", "app=redis-ha", "shop-redis-ha-haproxy")
+    public static Dictionary<string, Chart> Others { get; } = new()
     {
-        Secret = ("shop-redis-ha", "auth"),
-        HeadlessSource = "shop-redis-ha",
-        HasSentinels = true,
+        ["replication"] = s_replication,
+        ["subchart"] = s_replication with { Folder = "application", Settings = s_standalone },
+        ["tls"] = s_replication with
+        {
+            Values = ["tls=true", $"users[0]=app on >{UserPassword} {UserRules}"],
+            ClientOptions = $"6379,ssl=true,user=app,password={UserPassword}",
+            Settings =
+            [
+                .. s_standalone,
+                ("tls.secret", Certificate),
+                ("users", $"[ {{ name: app, rules: '{UserRules}', password: {UserPassword} }} ]"),
+            ],
+        },
+        ["cluster"] = new("redis-cluster", "helm.sh/chart=redis-cluster-1.0.0", "shop-redis-cluster")
+        {
+            // ioredis also asks the old replicas for the slots.
+            Values = ["replicasPerShard=1"],
+            IsCluster = true,
+            Settings = [("shards", "4"), ("replicasPerShard", "0"), ("faultTolerance", "none")],
+        },
+        ["redis-ha"] = new("redis-ha", "app=redis-ha", "shop-redis-ha-haproxy")
+        {
+            HeadlessSource = "shop-redis-ha",
+            HasSentinels = true,
+        },
+        ["valkey"] = new("valkey", "app.kubernetes.io/instance=shop", "shop-valkey")
+        {
+            Image = Lab.ValkeyImage,
+            ClientOptions = "6379",
+        },
     };
 
-    internal static Chart Valkey { get; } =
-        new("valkey", "app.kubernetes.io/instance=shop", "shop-valkey") { Image = Lab.ValkeyImage };
-
-    internal string Image { get; init; } = Lab.OldRedisImage;
+    public string Image { get; init; } = Lab.OldRedisImage;
 
     /// <summary>The arguments of <c>--set</c>.</summary>
-    internal string[] Values { get; init; } = [];
+    public string[] Values { get; init; } = [];
 
-    /// <summary>Where the password is; null if the servers have none.</summary>
-    internal (string Name, string Key)? Secret { get; init; }
+    /// <summary>How the new deployment differs from what <c>inspect</c> proposes.</summary>
+    public (string Path, string? Value)[] Settings { get; init; } = [];
 
-    internal bool HasSentinels { get; init; }
+    /// <summary>The port and the options in the connection string.</summary>
+    public string ClientOptions { get; init; } = $"6379,password={Password}";
 
-    internal bool IsCluster { get; init; }
+    public bool HasSentinels { get; init; }
+
+    public bool IsCluster { get; init; }
+
+    public bool HasPassword => ClientOptions.Contains("password=");
+
+    public bool HasTls => Values.Contains("tls=true");
 
     /// <summary>The Service that <c>takeOver</c> names.</summary>
-    internal string Source => HeadlessSource ?? Aliases[0];
-
-    internal string ConnectionString =>
-        $"{Aliases[0]}:{ClientOptions}" + (Secret is null ? "" : $",password={Password}");
-
-    /// <summary>The lines of a stack file with which clients keep their password.</summary>
-    internal string Login => Secret is { } secret
-        ? $"passwordSecret: {{ name: {secret.Name}, key: {secret.Key} }}"
-        : "password: \"\"\nallowWeakPasswords: true";
+    public string Source => HeadlessSource ?? Aliases[0];
 
     /// <summary>The Service of the servers, if the clients' Service leads to proxies.</summary>
     private string? HeadlessSource { get; init; }
-
-    /// <summary>The port and the options in the connection string.</summary>
-    private string ClientOptions { get; init; } = "6379";
 }

@@ -7,7 +7,7 @@ namespace Kubernetes.Tests.Takeover;
 /// <summary>The pods, servers and Sentinels of an installed chart.</summary>
 internal sealed class ChartServers(CliProject project, Chart chart, ServerAccess access)
 {
-    public const int SentinelPort = 26379;
+    private const int SentinelPort = 26379;
     private const int ServerPort = 6379;
 
     private static readonly string[] s_serverSettings =
@@ -47,17 +47,12 @@ internal sealed class ChartServers(CliProject project, Chart chart, ServerAccess
             () => "old pods that are stopped, or that can't be scheduled");
     }
 
-    /// <summary>Ends all running containers at once, so that the kubelet starts them again.</summary>
-    public async Task EndContainersAsync() => await Task.WhenAll(
-        from container in await ContainersAsync()
-        select Lab.TryKubectlAsync(
-            "-n", project.Namespace, "exec", container.Pod, "-c", container.Name, "--", "sh", "-c", "kill 1"));
-
     /// <summary>Restarts all containers, and waits until the servers work again.</summary>
     public async Task RestartAsync()
     {
         var before = await ContainersAsync();
-        await EndContainersAsync();
+        await Task.WhenAll(before.Select(container => Lab.TryKubectlAsync(
+            "-n", project.Namespace, "exec", container.Pod, "-c", container.Name, "--", "sh", "-c", "kill 1")));
         await Poll.UntilAsync(
             async () => !(await ContainersAsync()).Intersect(before).Any(), Poll.Healing,
             () => "a restart of each old container");

@@ -22,10 +22,9 @@ internal sealed class HelmRelease(CliProject project, Chart chart)
         RuntimeInformation.OSArchitecture is Architecture.Arm64 ? "linux-arm64" : "linux-amd64";
 
     /// <summary>Installs the chart, and waits until its pods are ready.</summary>
-    public async Task InstallAsync(params string[] moreValues)
+    public async Task InstallAsync()
     {
-        string[] values =
-            [$"global.image={chart.Image}", $"global.password={Chart.Password}", .. chart.Values, .. moreValues];
+        string[] values = [$"global.image={chart.Image}", $"global.password={Chart.Password}", .. chart.Values];
         (await RunAsync("install", ["--wait", "--set", string.Join(',', values)])).Succeeded();
     }
 

@@ -13,10 +13,15 @@ apiVersion: v1
 kind: Secret
 metadata: { name: {{ $name }}-crt, labels: { {{ template "labels" . }} } }
 type: kubernetes.io/tls
+{{- /* An upgrade keeps the certificate. */}}
+{{- with lookup "v1" "Secret" .Release.Namespace (print $name "-crt") }}
+data: {{ toJson .data }}
+{{- else }}
 data:
   ca.crt: {{ b64enc $ca.Cert }}
   tls.crt: {{ b64enc $certificate.Cert }}
   tls.key: {{ b64enc $certificate.Key }}
+{{- end }}
 {{- end }}
 ---
 apiVersion: v1
