@@ -31,5 +31,13 @@ public class FinishReadinessTests
         Assert.Equal("RI8045", FinishReadiness.Check("orders", TakeoverStage.Finishing, progress.Findings())[0].Code);
     }
 
+    [Fact]
+    public void Check_RecordIsLost_Refuses()
+    {
+        var refusals = FinishReadiness.Check("orders", TakeoverStage.Switched, At(TakeoverStage.Switched).Findings());
+
+        Assert.Equal(["RI8045", "RI8038"], refusals.Select(refusal => refusal.Code));
+    }
+
     private static TakeoverProgress At(TakeoverStage stage) => new(new("prod"), new("old", stage, default!, []), new());
 }

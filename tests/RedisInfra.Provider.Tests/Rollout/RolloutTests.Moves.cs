@@ -38,6 +38,18 @@ public sealed partial class RolloutTests
         Assert.Equal([CrowdedReplica], _restarted);
     }
 
+    [Fact]
+    public async Task Update_BudgetRefusesTheMove_WarnsAndGoesOn()
+    {
+        CrowdShard(scheduledTo: "node-b");
+        _cluster.AllowsEvictions = false;
+
+        await MoveAsync();
+
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith($"RI5170 {CrowdedReplica}"));
+        Assert.Empty(_restarted);
+    }
+
     [Theory]
     [InlineData("cordoned")]
     [InlineData("local volume")]

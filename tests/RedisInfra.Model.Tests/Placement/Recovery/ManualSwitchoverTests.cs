@@ -44,11 +44,13 @@ public sealed class ManualSwitchoverTests
         Assert.Equal("c-1-1", ManualSwitchover.Plan("c", scene.Observe(), "c-1-1").Replica);
     }
 
-    [Fact]
-    public void Plan_AgentOfTheReplicaTimesOut_DoesNotBlameItsData()
+    [Theory]
+    [InlineData("c-1-0")]
+    [InlineData("c-1-1")]
+    public void Plan_AgentOfMasterOrReplicaTimesOut_DoesNotBlameTheData(string unreachable)
     {
         var observation = new Scene().Observe();
-        var pods = observation.Pods.Select(pod => pod.Name == "c-1-1" ? pod with { Agent = null } : pod);
+        var pods = observation.Pods.Select(pod => pod.Name == unreachable ? pod with { Agent = null } : pod);
 
         var code = Scene.Refusal(() => ManualSwitchover.Plan("c", observation with { Pods = [.. pods] }, "c-1-1"));
 
