@@ -1,7 +1,11 @@
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Bench.Takeover;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using static RedisInfra.Contract.Backups.Format.BackupTopology;
@@ -82,6 +86,47 @@ public sealed class RollbackTests : TakeoverFixture
         Assert.Contains("had 1 key without an expiry time at the switch, and have 0 now", refusal.Message);
         Assert.Equal(("", "NOREPLICAS"), (await WriteAsync(desired), await WriteAsync(old)));
         Assert.Equal((TakeoverStage.Switched, true), (scene.Site.Record!.Stage, scene.Site.IsSwitched));
+    }
+
+    [Fact]
+    public async Task RecordShowsNoWayBack_IsRefused_AndTheTargetKeepsServing()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        await scene.Run.RunAsync(Token);
+        var finishing = scene.Site.Record! with { Stage = TakeoverStage.Finishing };
+        (TakeoverRecord? Record, string Code)[] cases = [(finishing, "RI8035"), (null, "RI8038")];
+
+        foreach (var (record, code) in cases)
+        {
+            scene.Site.Record = record;
+            var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Rollback.RunAsync(Token));
+
+            Assert.StartsWith(code, refusal.Message);
+            Assert.Equal(("", "NOREPLICAS"), (await WriteAsync(desired), await WriteAsync(old)));
+        }
+    }
+
+    [Theory]
+    [InlineData(TakeoverStage.Switched, "RI8034")]
+    [InlineData(TakeoverStage.RestartingSource, "RI8036")]
+    [InlineData(TakeoverStage.RollingBack, "RI8036")]
+    public async Task TakeoverIsRemovedWhileOldPodsAreStopped_TheRecordStays(TakeoverStage stage, string code)
+    {
+        var request = new TakeoverRequest("shop");
+        var pod = new PodInfo("old", new Dictionary<string, string>()) { IsStopped = true };
+        var site = new LocalSite(request)
+        {
+            Source = new() { Directory = new("shop", [pod], []) },
+            Record = new("old", stage, WriteFence.None, []) { Workloads = [new("Pod", "old")] },
+        };
+        var run = new TakeoverRun(site, request, TimeProvider.System);
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => run.ForgetAsync(Token));
+
+        Assert.StartsWith(code, refusal.Message);
+        Assert.NotNull(site.Record);
     }
 
     [Theory]

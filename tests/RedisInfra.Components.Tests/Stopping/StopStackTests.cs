@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Health.Declared;
 using static RedisInfra.Components.Tests.Harness.FakeStack;
@@ -23,6 +24,16 @@ public sealed class StopStackTests
         await stack.UpAsync($"{Stopped}, {consent}");
         Assert.Empty(stack.Cluster.OfKind(Kinds.Pod));
         await stack.DestroyAsync();
+    }
+
+    [Fact]
+    public async Task Stop_KubernetesWouldDeleteThePvcs_IsRefused()
+    {
+        var stack = await DeployAsync("standalone", "");
+        var spec = Assert.Single(stack.Cluster.OfKind(Kinds.StatefulSet))["spec"]!;
+        spec["persistentVolumeClaimRetentionPolicy"] = new JsonObject { ["whenScaled"] = "Delete" };
+
+        await stack.RefusesAsync(Stopped, "RI4755 ");
     }
 
     [Theory]

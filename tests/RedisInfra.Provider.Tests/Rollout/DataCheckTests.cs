@@ -11,7 +11,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Tests.Rollout;
 
 /// <summary>An update was interrupted after the check: the state has the new inputs, but the old pod runs.</summary>
-public sealed class DataCheckTests
+public sealed partial class DataCheckTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:DataCheck::cache-data-check");
     private readonly FakeKubernetes _cluster = new();

@@ -104,6 +104,11 @@ public sealed class ClusterRecoveryTests
         Assert.All(scenes, scene => Assert.Equal("RI5152", Scene.Refusal(() => Plan(scene))));
     }
 
+    /// <summary>Without brackets, CLUSTER NODES lists the slot as owned.</summary>
+    [Fact]
+    public void Plan_SurvivorOwnsASlotOfALostMaster_IsRefused() =>
+        Assert.Equal("RI5154", Scene.Refusal(() => Plan(new Scene { Down = [.. s_lost], OpenSlot = "7" })));
+
     [Fact]
     public void Plan_SurvivorDoesNotAnswer_IsRefused() =>
         Assert.Equal("RI5153", Scene.Refusal(() => Plan(new Scene { Down = [.. s_lost, "c-0-2"] })));
