@@ -96,6 +96,15 @@ public class SentinelDrainPlannerTests
     }
 
     [Fact]
+    public void Plan_TheStayingSentinelsAreAMajorityButNoQuorum_Refused()
+    {
+        var before = Declared(quorum: 3);
+        var declared = before with { Sentinels = before.Sentinels.SetItem(2, new DeclaredMember("t", "t:2")) };
+
+        Assert.Equal(["RI3541"], Refusals(SentinelDrainPlanner.Plan(Running(), before, declared)));
+    }
+
+    [Fact]
     public void Plan_AllAreReplaced_Refused()
     {
         var others = new DeclaredSet("cache", [new DeclaredMember("x", "x:1"), new DeclaredMember("y", "y:1")],

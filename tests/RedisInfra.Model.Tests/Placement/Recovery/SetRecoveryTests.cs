@@ -51,9 +51,11 @@ public sealed class SetRecoveryTests
         Assert.True(Plan(new HealthReport { Info = "role:master", WriteError = "NOREPLICAS" }, "master")!.HasCopy);
     }
 
-    [Fact]
-    public void Plan_SentinelHearsTheMaster_IsRefused() =>
-        Assert.Equal("RI5152", Scene.Refusal(() => Plan(new HealthReport { Info = Replica }, "master")));
+    [Theory]
+    [InlineData(Replica, "master")]
+    [InlineData($"{Replica}\nmaster_link_status:up\nmaster_last_io_seconds_ago:1", "s_down")]
+    public void Plan_SentinelOrReplicaHearsTheMaster_IsRefused(string info, string masterFlag) =>
+        Assert.Equal("RI5152", Scene.Refusal(() => Plan(new HealthReport { Info = info }, masterFlag)));
 
     [Fact]
     public void Plan_SurvivorDoesNotAnswer_IsRefused() =>
