@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>A user of one namespace: a ServiceAccount with a Role, and its own kubeconfig.</summary>
 internal sealed class RestrictedUser : IDisposable
 {
-    public const string Context = "restricted";
+    public const string Context = Lab.Context;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-rights-").FullName;
     private readonly LabNamespace _place;
@@ -20,21 +21,26 @@ internal sealed class RestrictedUser : IDisposable
     {
         var user = new RestrictedUser(place);
         await user.MayAsync(rules);
-        var token = await user.TokenAsync();
-        // The lab's own; its administrator goes out next.
-        await File.WriteAllTextAsync(user.Kubeconfig, await Lab.KubectlAsync("config", "view", "--raw", "--minify"));
-        var cluster = await Lab.KubectlAsync(
-            "config", "view", "--minify", "-o", "jsonpath={.contexts[0].context.cluster}");
-        foreach (var arguments in (string[][])
-            [
-                ["unset", "users"], ["set-credentials", "few", "--token", token],
-                ["set-context", Context, "--cluster", cluster, "--user", "few"],
-            ])
-        {
-            await user.ConfigureAsync(arguments);
-        }
-
+        var config = JsonNode.Parse(await Lab.KubectlAsync("config", "view", "--raw", "--minify", "-o", "json"))!;
+        config["users"]![0]!["user"] = new JsonObject { ["token"] = await user.TokenAsync() };
+        await File.WriteAllTextAsync(user.Kubeconfig, config.ToJsonString());
         return user;
+    }
+
+    /// <summary>Deploys a new stack as a user who gets the permissions that a refusal lists, and no more.</summary>
+    public static async Task DeployWithListedPermissionsAsync(CliProject project, LabNamespace place)
+    {
+        // Without a preview, an update reads the identity of the cluster before it checks any permission.
+        const string ReadIdentity = "{ apiGroups: [''], resources: [serviceaccounts], verbs: [get] }";
+        using var user = await WithAsync(place, $"[{ReadIdentity}]");
+        project.Environment["KUBECONFIG"] = user.Kubeconfig;
+        var refusal = (await project.RunAsync("up", "--yes", "--skip-preview", "--continue-on-error")).Failed("RI4007");
+        var listed = Regex.Matches(refusal.Output, " may not (.*) in namespace ")
+            .SelectMany(match => match.Groups[1].Value.Split("; "));
+        await user.MayAsync($"[{ReadIdentity}, {string.Join(", ", listed.Distinct().SelectMany(RulesFor))}]");
+
+        (await project.UpAsync()).Succeeded();
+        project.Environment["KUBECONFIG"] = Lab.Kubeconfig;
     }
 
     /// <summary>Gives the user these rights instead.</summary>
@@ -68,11 +74,12 @@ internal sealed class RestrictedUser : IDisposable
         return (string)JsonNode.Parse(reply)!["status"]!["token"]!;
     }
 
-    private async Task ConfigureAsync(string[] arguments)
+    /// <param name="permissions">Such as "get, list services, statefulsets.apps".</param>
+    private static IEnumerable<string> RulesFor(string permissions)
     {
-        var lines = new List<string>();
-        var exit = await RedisInfra.Cli.Common.Child.RunAsync(
-            "kubectl", ["--kubeconfig", Kubeconfig, "config", .. arguments], lines.Add, CancellationToken.None);
-        Assert.True(exit == 0, string.Join('\n', lines));
+        var lists = permissions.Replace(", ", ",").Split(' ');
+        var verbs = lists[0];
+        return lists[1].Split(',').Select(resource => resource.Split('.', 2)).Select(
+            name => $"{{ apiGroups: ['{name.ElementAtOrDefault(1)}'], resources: [{name[0]}], verbs: [{verbs}] }}");
     }
 }
