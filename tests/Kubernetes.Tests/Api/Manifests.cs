@@ -7,24 +7,31 @@ internal static class Manifests
 {
     public const string Redis = """["redis-server","--save","","--protected-mode","no"]""";
 
-    /// <summary>A StatefulSet whose pods run the lab's image.</summary>
+    /// <summary>A StatefulSet whose only pod runs the lab's image.</summary>
     public static JsonObject StatefulSet(
-        string name, int replicas = 1, string? image = null, string command = Redis,
-        string more = "", string podMore = "")
+        string name, string? image = null, string command = Redis, string more = "", string podMore = "")
     {
         const string ready = """
             "readinessProbe":{"exec":{"command":["redis-cli","ping"]},"periodSeconds":1}
             """;
         return Parse($$$"""
             {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"{{{name}}}"},
-             "spec":{"serviceName":"{{{name}}}","replicas":{{{replicas}}},"podManagementPolicy":"Parallel",
-              "selector":{"matchLabels":{"app":"{{{name}}}"}},
+             "spec":{"selector":{"matchLabels":{"app":"{{{name}}}"}},
               "template":{"metadata":{"labels":{"app":"{{{name}}}"}},"spec":{"terminationGracePeriodSeconds":0,
                "containers":[{"name":"redis","image":"{{{image ?? Lab.OldRedisImage}}}",
                 "imagePullPolicy":"IfNotPresent",
                 "command":{{{command}}},{{{(more == "" ? ready : more)}}} }]{{{podMore}}} } } } }
             """);
     }
+
+    /// <summary>A pod like that of the StatefulSet.</summary>
+    public static JsonObject Pod(string name) => new()
+    {
+        ["apiVersion"] = "v1",
+        ["kind"] = "Pod",
+        ["metadata"] = new JsonObject { ["name"] = name },
+        ["spec"] = StatefulSet(name)["spec"]!["template"]!["spec"]!.DeepClone(),
+    };
 
     public static JsonObject Parse(string json) => JsonNode.Parse(json)!.AsObject();
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Provider.Shared;
 
 namespace Kubernetes.Tests.Api;
 
@@ -98,6 +99,22 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
         Assert.True(await _client.DeleteAsync(
             "v1", "ConfigMap", null, "gone", new DeleteOptions { Uid = made.Uid() }, default));
         Assert.False(await _client.DeleteAsync("v1", "ConfigMap", null, "gone", null, default));
+    }
+
+    /// <summary>A pod may be replaced while its data is checked. Nobody has checked its successor.</summary>
+    [LabFact]
+    public async Task DeletePodAsync_AnotherPodHasTheName_LeavesThatPod()
+    {
+        // No scheduler has this name, so the pod never starts, and a deletion takes effect at once.
+        var pod = Manifests.Pod("server");
+        pod["spec"]!["schedulerName"] = "none";
+        pod = await _client.ApplyAsync(pod, null, default);
+
+        await _client.DeletePodAsync("server", Guid.NewGuid().ToString(), default);
+        Assert.NotNull(await _client.GetAsync("v1", "Pod", null, "server", default));
+
+        await _client.DeletePodAsync("server", pod.Uid()!, default);
+        Assert.Null(await _client.GetAsync("v1", "Pod", null, "server", default));
     }
 
     [LabFact]

@@ -1,5 +1,5 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 
 namespace Kubernetes.Tests.Api;
 
@@ -12,9 +12,6 @@ public sealed class RedisPod : IAsyncLifetime
 
     public KubeClient Client { get; private set; } = null!;
 
-    /// <summary>The pod's own address, which the lab's host can reach.</summary>
-    public string Address { get; private set; } = "";
-
     public async Task InitializeAsync()
     {
         if (LabObstacle.Reason is not null)
@@ -22,19 +19,8 @@ public sealed class RedisPod : IAsyncLifetime
 
         await Namespace.InitializeAsync();
         Client = await KubeClient.ConnectAsync(new KubeTarget(Lab.Kubeconfig, Lab.Context, Namespace.Name));
-        await Client.ApplyAsync(Pod(), null, default);
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(180));
-        await foreach (var change in Client.WatchAsync(
-            "v1", "Pod", null, KubeSelector.ByName(Name), null, limit.Token))
-        {
-            var ready = change.Object["status"]?["conditions"]?.AsArray()
-                .Any(c => (string?)c!["type"] == "Ready" && (string?)c["status"] == "True");
-            if (ready == true)
-            {
-                Address = (string)change.Object["status"]!["podIP"]!;
-                return;
-            }
-        }
+        var pod = await Client.ApplyAsync(Manifests.Pod(Name), null, default);
+        await new ReadinessWaiter(Client).WaitAsync(pod, null, default);
     }
 
     public async Task DisposeAsync()
@@ -45,12 +31,4 @@ public sealed class RedisPod : IAsyncLifetime
             await Namespace.DisposeAsync();
         }
     }
-
-    private static JsonObject Pod() => JsonNode.Parse($$$"""
-        {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{Name}}}"},"spec":{"terminationGracePeriodSeconds":0,
-         "containers":[{"name":"redis","image":"{{{Lab.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
-         "command":["redis-server","--port","6379","--save","","--protected-mode","no"],
-         "ports":[{"containerPort":6379,"protocol":"TCP"}],
-         "readinessProbe":{"exec":{"command":["redis-cli","ping"]},"periodSeconds":1}}]}}
-        """)!.AsObject();
 }

@@ -1,12 +1,9 @@
-using System.Diagnostics;
-using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Kubernetes;
-using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Api;
 
-public sealed class StreamTests(RedisPod pod, ITestOutputHelper output) : IClassFixture<RedisPod>
+public sealed class StreamTests(RedisPod pod) : IClassFixture<RedisPod>
 {
     private const int Pings = 1000;
     private const int Bytes = 10_000_000;
@@ -27,18 +24,8 @@ public sealed class StreamTests(RedisPod pod, ITestOutputHelper output) : IClass
     public async Task PortForwardAsync_PipelinedPingsAndBulk_ComeBackWhole()
     {
         await using var tunnel = await pod.Client.PortForwardAsync(RedisPod.Name, 6379);
-        var first = Stopwatch.StartNew();
-        await PingAsync(tunnel);
-        output.WriteLine($"first round trip {first.Elapsed.TotalMilliseconds:0.0} ms");
         await PipelineAsync(tunnel);
         await BulkAsync(tunnel);
-        var round = await MeasureAsync(tunnel);
-
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        await socket.ConnectAsync(pod.Address, 6379);
-        await using var direct = new NetworkStream(socket);
-        var directRound = await MeasureAsync(direct);
-        output.WriteLine($"round trip through the tunnel {round:0.000} ms, directly {directRound:0.000} ms");
     }
 
     [LabFact]
@@ -66,47 +53,23 @@ public sealed class StreamTests(RedisPod pod, ITestOutputHelper output) : IClass
         Assert.True(refused.IsNotFound);
     }
 
-    private async Task PipelineAsync(Stream stream)
+    private static async Task PipelineAsync(Stream stream)
     {
-        var clock = Stopwatch.StartNew();
         var reading = ReadAsync(stream, Pings * 7);
         for (var i = 0; i < Pings; i++)
             await stream.WriteAsync("PING\r\n"u8.ToArray());
 
         Assert.Equal(string.Concat(Enumerable.Repeat("+PONG\r\n", Pings)), await reading);
-        output.WriteLine($"{Pings} pipelined pings {clock.Elapsed.TotalMilliseconds:0} ms");
     }
 
-    private async Task BulkAsync(Stream stream)
+    private static async Task BulkAsync(Stream stream)
     {
         var value = new string('x', Bytes / 2) + new string('y', Bytes / 2);
-        var clock = Stopwatch.StartNew();
         await stream.WriteAsync(Encoding.ASCII.GetBytes($"*3\r\n$3\r\nSET\r\n$3\r\nbig\r\n${Bytes}\r\n{value}\r\n"));
         Assert.Equal("+OK\r\n", await ReadAsync(stream, 5));
-        var set = clock.Elapsed;
         await stream.WriteAsync("GET big\r\n"u8.ToArray());
         var header = $"${Bytes}\r\n";
         Assert.True($"{header}{value}\r\n" == await ReadAsync(stream, header.Length + Bytes + 2));
-        output.WriteLine($"10 MB in {set.TotalMilliseconds:0} ms, out {(clock.Elapsed - set).TotalMilliseconds:0} ms");
-    }
-
-    private static async Task PingAsync(Stream stream)
-    {
-        await stream.WriteAsync("PING\r\n"u8.ToArray());
-        Assert.Equal("+PONG\r\n", await ReadAsync(stream, 7));
-    }
-
-    private static async Task<double> MeasureAsync(Stream stream)
-    {
-        var times = new List<double>();
-        for (var i = 0; i < 200; i++)
-        {
-            var clock = Stopwatch.StartNew();
-            await PingAsync(stream);
-            times.Add(clock.Elapsed.TotalMilliseconds);
-        }
-
-        return times.Order().ElementAt(times.Count / 2);
     }
 
     private static async Task<string> ReadAsync(Stream stream, int count)

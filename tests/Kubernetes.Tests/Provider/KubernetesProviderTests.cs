@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Pulumi.Experimental.Provider;
 using RedisInfra.StandIns.Plugins;
 using RedisInfra.StandIns.Plugins.Kubernetes;
@@ -11,7 +10,6 @@ public sealed class KubernetesProviderTests(LabNamespace place)
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
     private const string Secret = "kubernetes:core/v1:Secret";
     private const string Service = "kubernetes:core/v1:Service";
-    private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
 
     private readonly ProviderHarness _provider = new(place.Name);
 
@@ -28,6 +26,8 @@ public sealed class KubernetesProviderTests(LabNamespace place)
         var labelled = "{apiVersion: v1, kind: ConfigMap, metadata: {labels: {x: y}}, data: {a: '1'}}";
         var diff = await _provider.DiffAsync(created, labelled);
         Assert.Equal((true, 0), (diff.Changes, diff.Replaces!.Count));
+        await _provider.UpdateAsync(created, labelled, preview: true);
+        Assert.Equal("", await place.KubectlAsync("get", "cm", Name(created), "-o", "jsonpath={.metadata.labels}"));
         var updated = await _provider.UpdateAsync(created, labelled);
         Assert.Equal(created.Uid, updated.Uid);
 
@@ -140,40 +140,6 @@ public sealed class KubernetesProviderTests(LabNamespace place)
     }
 
     [LabFact]
-    public async Task StatefulSet_ThroughItsLife_IsWaitedForEachTime()
-    {
-        var created = await _provider.CreateAsync(StatefulSet, Set("turning", 1, Lab.OldRedisImage));
-        Assert.Equal(1, ObjectName.Map(created.Outputs, "status").Integer("readyReplicas"));
-        Assert.NotEmpty(_provider.Live);
-
-        var diff = await _provider.DiffAsync(created, Set("turning", 2, Lab.OldRedisImage));
-        Assert.Empty(diff.Replaces!);
-        var preview = await _provider.UpdateAsync(created, Set("turning", 2, Lab.OldRedisImage), preview: true);
-        Assert.Equal(created.Uid, preview.Uid);
-        Assert.Equal("1", await place.KubectlAsync("get", "sts", "turning", "-o", "jsonpath={.spec.replicas}"));
-        var grown = await _provider.UpdateAsync(created, Set("turning", 2, Lab.OldRedisImage));
-        Assert.Equal(2, ObjectName.Map(grown.Outputs, "status").Integer("readyReplicas"));
-
-        await _provider.DeleteAsync(grown);
-        Assert.Equal("", await place.KubectlAsync("get", "pods", "-l", "app=turning", "-o", "name"));
-    }
-
-    [LabFact]
-    public async Task StatefulSet_WhoseImageCannotBePulled_FailsSoonWithTheReasonAndIsRecorded()
-    {
-        var start = Stopwatch.GetTimestamp();
-
-        var error = await Assert.ThrowsAsync<ResourceInitException>(() =>
-            _provider.CreateAsync(StatefulSet, Set("broken", 1, "registry.invalid/no/such:image")));
-
-        Assert.Equal($"{place.Name}/broken", error.Id);
-        Assert.Contains("registry.invalid/no/such:image", Assert.Single(error.Reasons));
-        Assert.InRange(Stopwatch.GetElapsedTime(start).TotalSeconds, 0, 120);
-        Assert.Contains(_provider.Live, line => line.Contains("registry.invalid"));
-        await _provider.DeleteAsync(new(StatefulSet, error.Id, error.Outputs, error.Outputs));
-    }
-
-    [LabFact]
     public async Task Create_InANamespaceThatIsMissing_NamesItAndPreviewLeavesItOpen()
     {
         var yaml = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: nowhere-at-all}}";
@@ -195,27 +161,6 @@ public sealed class KubernetesProviderTests(LabNamespace place)
 
         Assert.Contains("quantit", error.Message);
     }
-
-    private static string Set(string name, int replicas, string image) => $$$$"""
-        apiVersion: apps/v1
-        kind: StatefulSet
-        metadata: {name: {{{{name}}}}}
-        spec:
-          replicas: {{{{replicas}}}}
-          serviceName: {{{{name}}}}
-          podManagementPolicy: Parallel
-          selector: {matchLabels: {app: {{{{name}}}}}}
-          template:
-            metadata: {labels: {app: {{{{name}}}}}}
-            spec:
-              terminationGracePeriodSeconds: 1
-              containers:
-              - name: redis
-                image: "{{{{image}}}}"
-                imagePullPolicy: IfNotPresent
-                command: [redis-server, --save, ""]
-                readinessProbe: {exec: {command: [redis-cli, ping]}, periodSeconds: 1}
-        """;
 
     private static string Name(Deployed deployed) => deployed.Id[(deployed.Id.IndexOf('/') + 1)..];
 

@@ -24,10 +24,6 @@ internal sealed class ProviderHarness(string @namespace) : IAsyncDisposable
     private readonly RecordingEngine _engine = new();
     private KubernetesProvider? _provider;
 
-    public List<string> Lines => _engine.Lines;
-
-    public List<string> Live => _engine.Live;
-
     public async Task<Bag> CheckAsync(string token, string yaml, Bag? old = null)
     {
         var response = await (await ProviderAsync()).Check(
