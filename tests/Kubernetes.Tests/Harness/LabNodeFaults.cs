@@ -23,6 +23,9 @@ internal sealed class LabNodeFaults : IAsyncDisposable
 
     public string Name { get; }
 
+    /// <summary>The zone, if this is one of the lab's first three nodes.</summary>
+    public string Zone => Name.Replace("node", "zone", StringComparison.Ordinal);
+
     public Task AddAsync(string zone)
     {
         _isAdded = true;
@@ -37,20 +40,13 @@ internal sealed class LabNodeFaults : IAsyncDisposable
 
     public Task HealAsync() => SucceedAsync(_node.HealAsync(default));
 
-    public Task RemoveAsync() => SucceedAsync(_node.RemoveAsync(default));
-
     /// <summary>Cordons the node, and evicts its pods as their disruption budgets allow.</summary>
     public Task DrainAsync() =>
         Lab.KubectlAsync("drain", Name, "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=240s");
 
+    public Task CordonAsync() => Lab.KubectlAsync("cordon", Name);
+
     public Task UncordonAsync() => Lab.KubectlAsync("uncordon", Name);
-
-    /// <summary>Tells Kubernetes that the machine is off.</summary>
-    public Task TaintOutOfServiceAsync() =>
-        Lab.KubectlAsync("taint", "node", Name, $"{OutOfService}=nodeshutdown:NoExecute", "--overwrite");
-
-    /// <summary>Does nothing if the node doesn't have the taint.</summary>
-    public Task UntaintAsync() => Lab.TryKubectlAsync("taint", "node", Name, $"{OutOfService}-");
 
     /// <summary>Waits until Kubernetes has noticed that the node is off or cut off, which takes about 40 s.</summary>
     public Task WaitUntilNotReadyAsync() =>
@@ -60,11 +56,11 @@ internal sealed class LabNodeFaults : IAsyncDisposable
     {
         if (_isAdded)
         {
-            await RemoveAsync();
+            await SucceedAsync(_node.RemoveAsync(default));
             return;
         }
 
-        await UntaintAsync();
+        await Lab.TryKubectlAsync("taint", "node", Name, $"{OutOfService}-");
         await Lab.TryKubectlAsync("uncordon", Name);
         await HealAsync();
         await PowerOnAsync();

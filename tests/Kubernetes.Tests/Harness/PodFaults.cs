@@ -14,9 +14,6 @@ internal sealed class PodFaults : IAsyncDisposable
     /// <summary>Its redis-server is stopped where it is: it answers nobody, and nobody is told.</summary>
     public static Task<PodFaults> StopProcessAsync(string uid) => StopAsync($"{FindProcess(uid)}");
 
-    /// <summary>Its agent is stopped where it is.</summary>
-    public static Task<PodFaults> StopAgentAsync(string uid) => StopAsync($"{FindProcess(uid, "dotnet")}");
-
     /// <summary>Its redis-server ends at once, as when the kernel needs memory.</summary>
     public static void KillProcess(string uid) => Process.GetProcessById(FindProcess(uid)).Kill();
 
@@ -76,13 +73,6 @@ internal sealed class PodFaults : IAsyncDisposable
 
     /// <summary>The NFS server answers nobody.</summary>
     public static Task<PodFaults> StopNfsAsync() => StopAsync(LabProcess("ganesha"));
-
-    /// <summary>All nodes are shut down, with Kubernetes and all pods, and started again.</summary>
-    public static async Task RestartLabAsync()
-    {
-        await LabScripts.RunAsync("stop.sh", [], _ => { }, CancellationToken.None);
-        await StartLabAsync();
-    }
 
     /// <summary>A volume of the class lab-disk has no space left.</summary>
     public static async Task<PodFaults> FillDiskAsync(string volume)

@@ -1,12 +1,12 @@
 namespace Kubernetes.Tests.Placement;
 
-/// <summary>So many keys that moving or restoring them lasts long enough to be observed.</summary>
+/// <summary>So many keys in a Redis Cluster that moving them lasts long enough to be observed.</summary>
 internal static class BulkKeys
 {
     public const int Count = 100_000;
 
-    /// <summary>Writes the keys as <see cref="ProxyClient"/> does. In a cluster, each master takes its own.</summary>
-    public static async Task WriteAsync(LiveServers servers, int count = Count)
+    /// <summary>Writes the keys as <see cref="ProxyClient"/> does. Each master takes its own.</summary>
+    public static async Task WriteAsync(LiveServers servers)
     {
         const int Batch = 10_000;
         const string Script = """
@@ -16,29 +16,27 @@ internal static class BulkKeys
             """;
         foreach (var master in await servers.MastersAsync())
         {
-            for (var first = 0; first < count; first += Batch)
+            for (var first = 0; first < Count; first += Batch)
             {
-                var last = Math.Min(first + Batch, count) - 1;
+                var last = first + Batch - 1;
                 Assert.Equal("written", await servers.AskAsync(master, "EVAL", Script, "0", $"{first}", $"{last}"));
             }
         }
     }
 
-    /// <summary>Checks that clients find each key with its value at exactly one master of a cluster.</summary>
-    public static async Task AssertAllInClusterAsync(CliProject project, string name, int count = Count)
+    /// <summary>Checks that clients find each key with its value at exactly one master.</summary>
+    /// <returns>The number of these keys at each master.</returns>
+    public static async Task<List<int>> AssertAllAsync(CliProject project, string name)
     {
         var password = await project.SecretAsync($"{name}-auth", "password");
-        var found = 0;
+        List<int> found = [];
         foreach (var master in await new LiveServers(project, name).MastersAsync())
         {
             await using var client = new ProxyClient(master.Address, LiveCluster.RedisPort, password);
-            found += await client.CountAsync("key", count);
+            found.Add(await client.CountAsync("key", Count));
         }
 
-        Assert.Equal(count, found);
+        Assert.Equal(Count, found.Sum());
+        return found;
     }
-
-    /// <summary>The keys of a server; 0 if the server doesn't answer.</summary>
-    public static async Task<int> CountAsync(LiveServers servers, NodePod pod) =>
-        int.TryParse(await servers.AskAsync(pod, "DBSIZE"), out var keys) ? keys : 0;
 }

@@ -7,7 +7,7 @@ internal enum NodeFaultKind
     Cut,
 }
 
-/// <summary>One step of <see cref="NodeFaultSoakTests"/>.</summary>
+/// <summary>What happens to which node.</summary>
 internal sealed record NodeFault(NodeFaultKind Kind, string Node)
 {
     public static readonly TimeSpan CutDuration = TimeSpan.FromSeconds(120);

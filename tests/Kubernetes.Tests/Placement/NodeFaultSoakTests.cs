@@ -14,9 +14,7 @@ public sealed class NodeFaultSoakTests : ProjectFixture
     private static readonly TimeSpan s_downAfter = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_syncLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_setFence = s_downAfter + TimeSpan.FromSeconds(3);
-
-    /// <summary>Redis counts the timeout from an unanswered ping, which it may send half a timeout later.</summary>
-    private static readonly TimeSpan s_clusterFence = (s_nodeTimeout * 1.5) + TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_clusterFence = WrittenDeployment.ClusterFence(s_nodeTimeout);
 
     /// <summary>A fault can lose writes that were found just before it, so each reading begins a bit earlier.</summary>
     private static readonly TimeSpan s_overlap = TimeSpan.FromSeconds(10);
@@ -31,20 +29,12 @@ public sealed class NodeFaultSoakTests : ProjectFixture
     {
         var faults = NodeFault.Choose();
         Timeline.Print($"{faults.Count} faults; the rows also go to {NodeFaultTable.ProgressFile}");
-        try
+        await Project.ReportOnFailureAsync(async () =>
         {
-            await Project.ReportOnFailureAsync(async () =>
-            {
-                await DeployAsync();
-                await StartWritersAsync();
-                await RunAsync(faults);
-            });
-        }
-        finally
-        {
-            foreach (var deployment in _deployments)
-                await deployment.Writers.DisposeAsync();
-        }
+            await DeployAsync();
+            await StartWritersAsync();
+            await RunAsync(faults);
+        });
 
         var isWholeRun = faults.Count == NodeFault.All.Count;
         if (isWholeRun && Environment.GetEnvironmentVariable("UPDATE_SNAPSHOTS") == "1")
@@ -56,7 +46,6 @@ public sealed class NodeFaultSoakTests : ProjectFixture
     {
         const string Claims = SmallDeployment.Claims;
         Project.FaultTolerance = null;
-        Project.SpreadsMasters = true;
         Project.WriteDeployments(
             ("shards", $"topology: cluster\nshards: 3\nreplicasPerShard: 1\n{Resources}\n{Claims}"),
             ("set", $"topology: sentinel\n{Proxies}\n{Resources}\n{Claims}"),
@@ -90,11 +79,8 @@ public sealed class NodeFaultSoakTests : ProjectFixture
         }
 
         void Start(string label, string name, WriteTarget target, TimeSpan? failureTimeout, TimeSpan? fence) =>
-            _deployments.Add(new WrittenDeployment(label, new LiveServers(Project, name), new NodeWriters(target))
-            {
-                FailureTimeout = failureTimeout,
-                Fence = fence,
-            });
+            _deployments.Add(Project.Own(new WrittenDeployment(
+                label, new LiveServers(Project, name), new NodeWriters(target), failureTimeout, fence)));
     }
 
     private async Task RunAsync(IReadOnlyList<NodeFault> faults)
@@ -139,37 +125,32 @@ public sealed class NodeFaultSoakTests : ProjectFixture
 
     private async Task MeasureAsync(NodeFault fault)
     {
-        var outcomes = await Task.WhenAll(
-            _deployments.Select(deployment => FaultOutcome.PrepareAsync(fault, deployment)));
+        var measured = await MeasuredFault.PrepareAsync(fault, _deployments);
         var pods = (await Project.NodePodsAsync()).Where(pod => pod.Node == fault.Node).Select(pod => pod.Name);
         Timeline.Print($"{fault}, with {string.Join(' ', pods)}");
 
-        var startedAt = Timeline.Now;
-        DateTimeOffset appliedAt;
         DateTimeOffset endedAt;
         string logsOfFault;
         await using (var node = new LabNodeFaults(fault.Node))
         {
-            await CauseAsync(fault, node);
-            appliedAt = Timeline.Now;
+            await measured.CauseAsync(() => CauseAsync(fault, node));
             if (fault.Kind != NodeFaultKind.Drain)
-                await ObserveAsync(fault, node, outcomes, startedAt, appliedAt);
+                await ObserveAsync(fault, node, measured);
 
             // The pods of a node that was away are evicted when it returns, and their logs are deleted.
-            logsOfFault = Project.ReadLogs(startedAt);
+            logsOfFault = Project.ReadLogs(measured.StartedAt);
             endedAt = Timeline.Now;
             Timeline.Print($"{fault.Node} returns");
         }
 
         await Project.WaitUntilWholeAsync();
         var wholeAt = Timeline.Now;
-        await Task.WhenAll(outcomes.Select(outcome => outcome.ConcludeAsync(startedAt, appliedAt, _readSince)));
+        await measured.ConcludeAsync(_readSince);
         _readSince = wholeAt - s_overlap;
-        await _table.AddAsync(outcomes.Select(outcome => outcome.ToRow(wholeAt - endedAt)));
+        await _table.AddAsync(measured.Outcomes.Select(outcome => outcome.ToRow(wholeAt - endedAt)));
 
-        var failures = outcomes.SelectMany(outcome => outcome.Failures).ToList();
-        failures.ForEach(Fail);
-        if (failures.Count > 0)
+        measured.Failures.ForEach(Fail);
+        if (measured.Failures.Count > 0)
             Console.WriteLine($"During the fault:\n{logsOfFault}\nAfterwards:\n{await Project.ReportAsync(endedAt)}");
     }
 
@@ -181,14 +162,12 @@ public sealed class NodeFaultSoakTests : ProjectFixture
     };
 
     /// <summary>A node stays off until Kubernetes has noticed that, and the clients go on.</summary>
-    private static async Task ObserveAsync(
-        NodeFault fault, LabNodeFaults node, FaultOutcome[] outcomes, DateTimeOffset startedAt,
-        DateTimeOffset appliedAt)
+    private static async Task ObserveAsync(NodeFault fault, LabNodeFaults node, MeasuredFault measured)
     {
         var shortestFault = Task.Delay(fault.Kind == NodeFaultKind.Cut ? NodeFault.CutDuration : TimeSpan.Zero);
-        await Task.WhenAll(outcomes.Select(outcome => outcome.MeasureElectionAsync(startedAt)));
+        await measured.MeasureElectionsAsync();
         await node.WaitUntilNotReadyAsync();
-        await Task.WhenAll(outcomes.Select(outcome => outcome.CheckWritersAsync(appliedAt)));
+        await measured.CheckWritersAsync();
         await shortestFault;
     }
 

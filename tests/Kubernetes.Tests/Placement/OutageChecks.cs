@@ -6,7 +6,7 @@ internal static class OutageChecks
     /// <summary>Wrong causes, and advice that would empty the last copy of a shard.</summary>
     private static readonly string[] s_misleading =
     [
-        "status code '500'", "RI6061", "REDISINFRA_PASSWORD", "permission", "the rights",
+        "status code '500'", "RI6061", "REDISINFRA_PASSWORD", "permission",
         "isn't a declared master", "RI3204", "CLUSTER RESET",
     ];
 
@@ -34,6 +34,35 @@ internal static class OutageChecks
                 return pod.IsReady && seen.Contains("master_link_status:up");
             },
             Poll.Healing, () => $"{name} as a ready replica; last seen: {seen}");
+    }
+
+    /// <summary>
+    /// Causes a fault at a moment of an update that may only last some milliseconds. The provider is suspended
+    /// meanwhile, so that the moment can't pass.
+    /// </summary>
+    public static async Task CauseAtMomentAsync(this CliRun run, Func<Task<bool>> hasCome, Func<Task> cause)
+    {
+        while (!run.HasExited)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(20));
+            if (!await hasCome())
+                continue;
+
+            var resume = await run.SuspendAsync("pulumi-resource-redisinfra");
+            try
+            {
+                if (!await hasCome())
+                    continue;
+                await cause();
+                return;
+            }
+            finally
+            {
+                await resume();
+            }
+        }
+
+        Assert.Fail($"the moment for the fault was never seen:\n{run.Text}");
     }
 
     /// <summary>The different nodes of these pods.</summary>

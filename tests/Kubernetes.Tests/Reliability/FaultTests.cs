@@ -1,3 +1,5 @@
+using Kubernetes.Tests.Placement;
+
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>The cluster heals without a command. A fault loses nothing, or what wasn't replicated yet.</summary>
@@ -93,26 +95,17 @@ public sealed class FaultTests : ClusterTrial
             storage: { nfs: { server: 10.250.0.2, path: /export/{{Project.Namespace}}, size: 100Mi } }
             resources: { cpu: 20m, memory: 128Mi }
             """);
-        var export = Directory.CreateDirectory(Path.Combine(Lab.NfsExport, Project.Namespace));
-        export.UnixFileMode = export.Parent!.UnixFileMode;
-        try
+        Directory.CreateDirectory(Project.NfsFolder).UnixFileMode = (UnixFileMode)0b111_111_111;
+        await ThroughAsync("fault: the NFS server is gone for 30 s", NotReplicated, async () =>
         {
-            await ThroughAsync("fault: the NFS server is gone for 30 s", NotReplicated, async () =>
-            {
-                await using (await PodFaults.StopNfsAsync())
-                    await Task.Delay(s_fault);
-            });
-        }
-        finally
-        {
-            await Project.RunAsync("destroy", "--yes");
-            export.Delete(recursive: true);
-        }
+            await using (await PodFaults.StopNfsAsync())
+                await Task.Delay(s_fault);
+        });
     }
 
     [LabFact]
     public Task Node_Restarted_LosesNothing() =>
-        ThroughAsync("fault: the node restarts", 0, PodFaults.RestartLabAsync);
+        ThroughAsync("fault: the node restarts", 0, LabChecks.RestartAsync);
 
     [LabFact]
     public async Task Clock_Jumps_Heals()

@@ -8,7 +8,7 @@ namespace Kubernetes.Tests.Reliability;
 /// </summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
-public sealed class SetServerAndPoolTests : IAsyncLifetime
+public sealed class SetServerAndPoolTests : ProjectFixture
 {
     private const string Name = CliProject.Deployment;
 
@@ -17,18 +17,13 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
     private const string Disks =
         "storage: { claims: { size: 200Mi, storageClass: lab-disk, retentionPolicy: Delete } }";
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(15), s_pause = TimeSpan.FromMilliseconds(15);
-    private CliProject _project = null!;
-
-    public async Task InitializeAsync() => _project = await CliProject.CreateAsync();
-
-    public async Task DisposeAsync() => await _project.DisposeAsync();
 
     [LabTheory]
     [InlineData(5)]
     [InlineData(60)]
     public Task SentinelSet_LosesNothingThatWasReplicated(int downAfter)
     {
-        var set = new LiveSet(_project, Name);
+        var set = new LiveSet(Project, Name);
         return AllAsync(new(
             $"sentinel, {downAfter} s", [Name, $"{Name}/sentinel"], set.MasterAsync, NotReplicated,
             memory => $"topology: sentinel\ndownAfter: {downAfter}s\n{Disks}\n{Resources(memory)}"));
@@ -47,7 +42,7 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
     [LabFact]
     public Task PoolWithReplicas_LosesNothingThatWasReplicated() => AllAsync(new(
         "twemproxy, replicas", [$"{Name}/a"],
-        async () => $"{Name}-a-0-{((await _project.RedisAsync($"{Name}-a-0-0", "ROLE"))[0] == 'm' ? 0 : 1)}",
+        async () => $"{Name}-a-0-{((await Project.RedisAsync($"{Name}-a-0-0", "ROLE"))[0] == 'm' ? 0 : 1)}",
         NotReplicated,
         memory => $"topology: twemproxy\npools: {{ a: {{ shards: 1, replicasPerShard: 1, "
             + $"{Disks}, {Resources(memory)} }} }}"));
@@ -59,31 +54,31 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
         await UpAsync(128);
         await ThroughAsync(trial, "change: a setting that restarts all servers", 0, _ => UpAsync(160));
         await ThroughAsync(
-            trial, "fault: the master's pod is deleted", 0, master => _project.DeletePodsAsync(master));
+            trial, "fault: the master's pod is deleted", 0, master => Project.DeletePodsAsync(master));
         await ThroughAsync(trial, "fault: the master's process is killed", trial.MayBeLost, async master =>
-            PodFaults.KillProcess(await _project.UidAsync(master)));
+            PodFaults.KillProcess(await Project.UidAsync(master)));
         await ThroughAsync(trial, "fault: the master's disk is full for 15 s", 0, async master =>
         {
-            await using (await PodFaults.FillDiskAsync(await _project.VolumeAsync(master)))
+            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync(master)))
                 await Task.Delay(s_fault);
         });
         await ThroughAsync(trial, "fault: the master's process is stopped for 15 s", trial.MayBeLost, async master =>
         {
-            await using (await PodFaults.StopProcessAsync(await _project.UidAsync(master)))
+            await using (await PodFaults.StopProcessAsync(await Project.UidAsync(master)))
                 await Task.Delay(s_fault);
         });
         await ThroughAsync(trial, "fault: all agents are killed", 0, async _ =>
         {
             // The proxies of a Sentinel set have none.
             var withAgents = trial.Ways is [_] ? "" : "app.kubernetes.io/component!=proxy";
-            foreach (var pod in await _project.PodsAsync(withAgents))
+            foreach (var pod in await Project.PodsAsync(withAgents))
                 Process.GetProcessById(PodFaults.FindProcess(pod.Uid, "dotnet")).Kill();
         });
 
         async Task UpAsync(int memory)
         {
-            _project.WriteDeployment(Name, trial.Deployment(memory));
-            (await _project.UpAsync()).Succeeded();
+            Project.WriteDeployment(Name, trial.Deployment(memory));
+            (await Project.UpAsync()).Succeeded();
         }
     }
 
@@ -94,8 +89,8 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
         {
             foreach (var way in trial.Ways)
             {
-                applications.Add(await ClientApp.InsideAsync(_project, way, s_pause));
-                applications.Add(await ClientApp.IoredisAsync(_project, way));
+                applications.Add(await ClientApp.InsideAsync(Project, way, s_pause));
+                applications.Add(await ClientApp.IoredisAsync(Project, way));
             }
 
             await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
@@ -103,7 +98,7 @@ public sealed class SetServerAndPoolTests : IAsyncLifetime
             var ended = Stopwatch.GetTimestamp();
             await Task.WhenAll(applications.Select(application => application.GoesOnAsync()));
             await Poll.UntilAsync(
-                async () => (await _project.PodsAsync()).All(pod => pod.Ready), Poll.Healing, () => "ready pods");
+                async () => (await Project.PodsAsync()).All(pod => pod.Ready), Poll.Healing, () => "ready pods");
             var recovery = Stopwatch.GetElapsedTime(ended);
 
             var reports = await Task.WhenAll(applications.Select(application => application.StopAsync()));
