@@ -47,6 +47,18 @@ public sealed class RefusalTests : IAsyncLifetime
         await RefusedAsync("RI3206", _cluster.Out);
     }
 
+    /// <summary>The keys alone would fit. But they also fill the replication backlog of their new master.</summary>
+    [Fact]
+    public async Task RunAsync_BacklogWouldTakeTheRoom_IsRefused()
+    {
+        await _cluster.DisposeAsync();
+        _cluster = await MoveCluster.StartAsync(replicas: 1);
+        await _cluster.Keys.FillAsync(2000);
+        await _cluster.SendAsync(_cluster.Master(3), "CONFIG", "SET", "maxmemory", "32mb", "repl-backlog-size", "30mb");
+
+        await RefusedAsync("RI3206", _cluster.Out);
+    }
+
     /// <summary>Hazard 9.</summary>
     [Fact]
     public async Task RunAsync_AKeyTooBig_IsRefused()
@@ -59,6 +71,19 @@ public sealed class RefusalTests : IAsyncLifetime
         };
 
         await RefusedAsync("RI3207", request);
+    }
+
+    /// <summary>A sample of the keys wouldn't find it.</summary>
+    [Fact]
+    public async Task RunAsync_OneOfManyKeysIsTooLargeForTheMemory_IsRefused()
+    {
+        const string Fill = "for i = 1, 5000 do redis.call('SET', KEYS[1] .. i, 1) end "
+            + "for i = 1, 300 do redis.call('RPUSH', KEYS[1] .. 'big', string.rep('x', 100000)) end";
+        await _cluster.SendAsync(_cluster.Master(0), "EVAL", Fill, "1", "{06S}");
+        await _cluster.SendAsync(_cluster.Master(0), "CONFIG", "SET", "maxmemory", "128mb");
+        var request = _cluster.Out with { Desired = _cluster.Desired(4).WithWeights([0, 1, 1, 1]) };
+
+        Assert.Contains("key {06S}big at cache-0-0 takes", await RefusedAsync("RI3217", request));
     }
 
     [Fact]

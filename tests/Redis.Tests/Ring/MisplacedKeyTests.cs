@@ -124,6 +124,20 @@ public sealed class MisplacedKeyTests : RingServingScene
         }
     }
 
+    [Fact]
+    public async Task ReviewAsync_OneOfManyKeysIsTooLargeToMove_Refuses()
+    {
+        var keys = KeysOn(large: 2, small: 0).ToList();
+        await Servers.SendAsync(0, Token, ["MSET", .. keys.SelectMany(key => new[] { key, "small" })]);
+        await Servers.SendAsync(0, Token, "SETRANGE", keys[0], "30000000", "x");
+        await Servers.SendAsync(0, Token, "CONFIG", "SET", "maxmemory", "128mb");
+
+        var refusal = Assert.Single((await ReviewAsync(Large)).Refusals);
+
+        Assert.Equal("RI3217", refusal.Code);
+        Assert.Contains($"key {keys[0]} at cache-0 takes", refusal.Text);
+    }
+
     private static Consent ConsentIn(string message) =>
         s_noConsent with { Allowed = Regex.Match(message, "change-[0-9a-f]{8}").Value };
 

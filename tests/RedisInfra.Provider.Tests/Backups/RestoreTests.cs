@@ -214,6 +214,7 @@ public sealed class RestoreTests
 
         var server = _cluster.Jobs[^1].Job.Spec["template"]!["spec"]!["initContainers"]![0]!;
         Assert.Equal((image, memory), ($"{server["image"]}", $"{server["resources"]!["limits"]!["memory"]}"));
+        Assert.Equal(isDeclared ? "redis-server" : null, (string?)server["command"]?[0]);
     }
 
     [Fact]
