@@ -95,9 +95,6 @@ public class DrillJourney(Journey.State state) : Journey(state)
         }
 
         Project.WriteDeployments(Topologies.Select(name => (name, LinesOf(name))));
-        var stack = await File.ReadAllTextAsync(Project.StackFile);
-        await File.WriteAllTextAsync(
-            Project.StackFile, stack.Replace($"context: {Lab.Context}", $"context: {RestrictedUser.Context}"));
         await RunPipelineAsync();
     }
 
