@@ -39,7 +39,7 @@ public sealed class LabNamespace : IAsyncLifetime
         if (LabObstacle.Reason is null)
         {
             await Lab.TryKubectlAsync(
-                "-n", Name, "delete", "statefulset,deployment,job,pod", "--all", "--grace-period=0", "--force");
+                "-n", Name, "delete", "statefulset,deployment,job,pod,service", "--all", "--grace-period=0", "--force");
             await Lab.TryKubectlAsync("delete", "namespace", Name, "--wait=false");
             if (await NfsVolumesAsync() is [_, ..] volumes)
                 await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);

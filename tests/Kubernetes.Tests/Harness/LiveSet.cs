@@ -41,12 +41,6 @@ internal sealed class LiveSet(CliProject project, string name)
         await project.AddressAsync($"{name}-sentinel"), SentinelPort,
         await project.SecretAsync($"{name}-sentinel-users", user), user);
 
-    /// <summary>A client that asks the Sentinels for the master.</summary>
-    public async Task<SentinelClient> ConnectBySentinelsAsync() => new(
-        await project.AddressAsync($"{name}-sentinel"), name, await PasswordAsync(),
-        async host => (await PodsAsync(Members)).Values
-            .Where(pod => pod.Name == host.Split('.')[0]).Select(pod => pod.Address).SingleOrDefault());
-
     /// <summary>The pods that aren't going and have an address, by their uids.</summary>
     public async Task<Dictionary<string, (string Name, string Address, bool Ready)>> PodsAsync(string label = "")
     {

@@ -17,8 +17,8 @@ namespace Kubernetes.Tests.Harness;
 internal sealed class PodWebhook : IAsyncDisposable
 {
     public const string Label = "example.com/mutated";
-    public const string Variable = "MUTATED";
-    public const string CpuRequest = "23m";
+    private const string Variable = "MUTATED";
+    private const string CpuRequest = "23m";
 
     /// <summary>The address of this machine in the lab's network.</summary>
     private static readonly IPAddress s_address = IPAddress.Parse("10.250.0.1");
