@@ -6,8 +6,7 @@ on:
   workflow_dispatch:
 permissions: {}
 jobs:
-  # Together, the main tests and the features are "./redisinfra test all". The soak tests are divided, because a job
-  # ends after 6 hours.
+  # The soak tests are divided, because a job ends after 6 hours.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 355
@@ -16,29 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        name:
-          - main
-          - cluster
-          - scaling
-          - sentinel
-          - twemproxy
-          - zookeeper
-          - backups
-          - takeover
-          - versions
-          - monitoring
-          - storage
-          - changes
-          - health
-          - events
-          - nodes
-          - agents
-          - memory
-          - security
-          - engine
-          - packages
-          - kubernetes
         include:
+          - { name: all }
           - { name: soak, filter: FullyQualifiedName~.Reliability. }
           - { name: soak, filter: FullyQualifiedName~.Placement. }
           - { name: soak, filter: "FullyQualifiedName!~.Reliability.&FullyQualifiedName!~.Placement." }

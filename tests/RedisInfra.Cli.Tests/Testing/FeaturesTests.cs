@@ -10,7 +10,7 @@ public class FeaturesTests
     [Fact]
     public void Folder_Always_IsNamedOnce()
     {
-        var folders = Features.All.SelectMany(feature => feature.Folders).Concat(Features.SharedFolders).ToList();
+        var folders = Features.All.SelectMany(feature => feature.Folders).ToList();
         Assert.Equal(folders.Distinct(), folders);
     }
 
@@ -33,7 +33,7 @@ public class FeaturesTests
         AssertAllInFeatures(files.Where(file =>
         {
             var text = File.ReadAllText(file);
-            var hasTests = Regex.IsMatch(text, @"^ +\[\w*(Fact|Theory)\b", RegexOptions.Multiline);
+            var hasTests = Regex.IsMatch(text, @"^ +\[\w*(Fact|Theory|Step)\b", RegexOptions.Multiline);
             var classRunsElsewhere =
                 Regex.IsMatch(text, @"^\[Trait\(""Category"", ""(Default|Soak)""", RegexOptions.Multiline);
             return hasTests && !classRunsElsewhere;
@@ -44,38 +44,6 @@ public class FeaturesTests
     public void SlowUnitTest_Always_IsInAFeature() => AssertAllInFeatures(
         Sources(Suite.Unit.FindProjects(Repository.Root))
             .Where(file => File.ReadAllText(file).Contains("[Trait(\"Category\", \"Slow\")]")));
-
-    [Fact]
-    public void ProductFolder_Always_IsInAFeatureOrShared()
-    {
-        string[] product = ["components", "infra", "stacks"];
-        var unknown = Sources(product.Select(folder => Path.Combine(Repository.Root, folder)))
-            .Where(file => !Directory.EnumerateFiles(Path.GetDirectoryName(file)!, "*.csproj").Any())
-            .Select(file => Path.GetRelativePath(Repository.Root, file))
-            .Where(path => Features.FindForFile(path) is null)
-            .Where(path => !path.Split('/').Intersect(Features.SharedFolders).Any());
-
-        Assert.Empty(unknown.Select(Path.GetDirectoryName).Distinct());
-    }
-
-    [Fact]
-    public void NightlyWorkflow_Always_RunsEveryFeature()
-    {
-        var workflow = File.ReadAllLines(Path.Combine(Repository.Root, ".github", "workflows", "nightly.yml"));
-
-        Assert.All(Features.All, feature => Assert.Contains($"- {feature.Name}", workflow.Select(line => line.Trim())));
-    }
-
-    [Theory]
-    [InlineData("infra/RedisInfra.Agent/Cluster/Planning/StartPlanner.cs", "cluster")]
-    [InlineData("infra/RedisInfra.Model/Cluster/Migration/Plan.cs", "scaling")]
-    [InlineData("infra/RedisInfra.Agent/Program.cs", "agents")]
-    [InlineData("infra/RedisInfra.Agent/Backups/Store.cs", "backups")]
-    [InlineData("tests/Redis.Tests/SentinelSets/MemberTests.cs", "sentinel")]
-    [InlineData("infra/RedisInfra.Provider/Shared/Resource.cs", null)]
-    [InlineData("docs/how-to/backups.md", null)]
-    public void FindForFile_Always_TakesTheInnermostFolderOfAFeature(string path, string? feature) =>
-        Assert.Equal(feature, Features.FindForFile(path)?.Name);
 
     /// <summary>By the namespace, because the filters of the runner go by that.</summary>
     private static void AssertAllInFeatures(IEnumerable<string> files)

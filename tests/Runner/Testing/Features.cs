@@ -40,27 +40,10 @@ internal static class Features
             ["Api", "Infrastructure", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
     ];
 
-    /// <summary>Folders with code that many features use, or with only main tests or soak tests.</summary>
-    public static IReadOnlyList<string> SharedFolders { get; } =
-    [
-        "Addresses", "Common", "Copying", "Diagnostics", "Errors", "RedisInfra.Cli.Common", "Shared", "commands",
-        "images", "Harness", "Overview", "Reliability", "Waiting",
-    ];
-
-    /// <summary>
-    /// The feature that a file of the repository belongs to, or null. The innermost folder that a feature names
-    /// decides, so Cluster/Migration belongs to scaling.
-    /// </summary>
-    public static Feature? FindForFile(string path) =>
-        path.Split('/').SkipLast(1).Select(FindForFolder).LastOrDefault(feature => feature is not null);
-
     /// <summary>The feature that runs a test, or null. The first folder below the test's project decides.</summary>
     public static Feature? FindForTest(string fullName) =>
         All.FirstOrDefault(feature => feature.Folders.Any(folder => fullName.Contains(NamespacePart(folder))));
 
     /// <summary>What the full names of all tests in a folder contain.</summary>
     public static string NamespacePart(string folder) => $".Tests.{folder}.";
-
-    private static Feature? FindForFolder(string folder) =>
-        All.FirstOrDefault(feature => feature.Folders.Contains(folder));
 }

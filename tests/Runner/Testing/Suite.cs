@@ -5,26 +5,22 @@ internal sealed class Suite
 {
     private readonly string? _project;
 
-    private Suite(string name, string? project, int classesPerBatch)
+    private Suite(string name, string? project)
     {
         Name = name;
         _project = project;
-        ClassesPerBatch = classesPerBatch;
     }
 
     /// <summary>All projects that need neither servers nor the lab.</summary>
-    public static Suite Unit { get; } = new("unit tests", project: null, classesPerBatch: 8);
+    public static Suite Unit { get; } = new("unit tests", project: null);
 
-    public static Suite Redis { get; } = new("Redis tests", "Redis.Tests", classesPerBatch: 8);
+    public static Suite Redis { get; } = new("Redis tests", "Redis.Tests");
 
-    public static Suite Lab { get; } = new("lab tests", "Kubernetes.Tests", classesPerBatch: 2);
+    public static Suite Lab { get; } = new("lab tests", "Kubernetes.Tests");
 
     public static IReadOnlyList<Suite> FastestFirst { get; } = [Unit, Redis, Lab];
 
     public string Name { get; }
-
-    /// <summary>How many test classes a run with a budget starts before it looks at the clock again.</summary>
-    public int ClassesPerBatch { get; }
 
     /// <summary>The folders of its projects.</summary>
     public IReadOnlyList<string> FindProjects(string root)

@@ -12,7 +12,7 @@ internal static class TestCommand
     private static readonly Choice[] s_choices =
     [
         new("unit", "the quick unit tests, without servers", TestPlan.Unit),
-        new("main", "what continuous integration always runs, with all five topologies", TestPlan.Main),
+        new("main", "what continuous integration runs, with all five topologies", TestPlan.Main),
         .. Features.All.Select(feature => new Choice(feature.Name, feature.Description, TestPlan.ForFeature(feature))),
         new("all", "everything except soak tests", TestPlan.All),
         new("soak", "long simulations, and the same faults again and again: hours", TestPlan.Soak),
@@ -29,22 +29,9 @@ internal static class TestCommand
             Description = "Only tests that match, as in dotnet test. Without a name, it selects from all.",
         };
         var noLab = new Option<bool>("--no-lab") { Description = "Leave out the tests that need the lab." };
-        var budget = new Option<uint?>("--budget")
-        {
-            Description = "After the main tests, run features in the order of --show-order, in batches of test "
-                + "classes. No batch starts later than this many minutes into the run.",
-            HelpName = "minutes",
-        };
-        var showOrder = new Option<bool>("--show-order")
-        {
-            Description = "Print the order of the features for this commit, and run nothing.",
-        };
-        var command = new Command("test", "Run the project's own tests.") { names, filter, noLab, budget, showOrder };
+        var command = new Command("test", "Run the project's own tests.") { names, filter, noLab };
         command.SetAction(async (parsed, token) =>
         {
-            if (parsed.GetValue(showOrder))
-                return await ShowOrderAsync(console, token);
-
             var chosenNames = parsed.GetValue(names) ?? [];
             var plan = Choose(chosenNames, parsed.GetValue(filter));
             if (parsed.GetValue(noLab))
@@ -57,18 +44,7 @@ internal static class TestCommand
                     "--filter", "None of the chosen tests has this name.", remedy: "Correct the name."));
             }
 
-            var runner = new TestRunner(console, Repository.Root, TimeProvider.System);
-            if (parsed.GetValue(budget) is not { } minutes)
-                return await runner.RunAsync(plan, token);
-
-            if (plan != TestPlan.Quick)
-            {
-                throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
-                    "--budget", "This option chooses the tests.", remedy: "Leave out names, --filter and --no-lab."));
-            }
-
-            var changes = await RecentChanges.ReadAsync(Repository.Root, token);
-            return await runner.RunWithFeaturesAsync(changes, TimeSpan.FromMinutes(minutes), token);
+            return await new TestRunner(console, Repository.Root, TimeProvider.System).RunAsync(plan, token);
         });
         return command;
     }
@@ -98,18 +74,6 @@ internal static class TestCommand
                 result.AddError($"There are no tests named \"{name}\". Choose from:\n{ListOfChoices}");
         });
         return names;
-    }
-
-    private static async Task<int> ShowOrderAsync(IAnsiConsole console, CancellationToken cancellationToken)
-    {
-        var changes = await RecentChanges.ReadAsync(Repository.Root, cancellationToken);
-        foreach (var ranked in FeatureOrder.Choose(changes))
-        {
-            var reason = ranked.IsChanged ? $"changed, weight {ranked.Weight:F1}" : "in rotation";
-            console.WriteLine($"{ranked.Feature.Name,-11} {reason}");
-        }
-
-        return ExitCodes.Done;
     }
 
     private sealed record Choice(string Name, string Description, TestPlan Plan);

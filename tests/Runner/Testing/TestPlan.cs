@@ -18,7 +18,7 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
     /// <summary><c>redisinfra test</c>.</summary>
     public static TestPlan Quick { get; } = Create(QuickUnitTests, QuickServerTests) with { IsQuick = true };
 
-    /// <summary><c>redisinfra test main</c>, which .ci/run always runs.</summary>
+    /// <summary><c>redisinfra test main</c>, which .ci/run runs.</summary>
     public static TestPlan Main { get; } = Create(MainUnitTests, MainServerTests);
 
     public static TestPlan All { get; } = Create(NotSoak, NotSoak);
@@ -41,13 +41,6 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
     {
         var filter = $"{InFolders(feature)}&{NotSoak}";
         return Create(filter, filter).Union(Unit);
-    }
-
-    /// <summary>The tests of a feature that <see cref="Main"/> doesn't have.</summary>
-    public static TestPlan ForRestOfFeature(Feature feature)
-    {
-        var filter = $"{InFolders(feature)}&{NotSoak}";
-        return Create($"{filter}&Category=Slow", $"{filter}&Category!=Default&Category!=Quick");
     }
 
     /// <summary>The tests of both plans, each test once.</summary>
