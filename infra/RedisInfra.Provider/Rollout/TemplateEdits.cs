@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Provider.Health;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Rollout;
 

@@ -60,7 +60,13 @@ internal static class WrittenContent
             return !hasSameSelector || !Contains(found["spec"], spec);
         }
 
-        return written.Keys is null || written.Digest != DigestOf(found, written.Keys.OfType<string>());
+        if (written.Keys is not { } keys)
+            return true;
+
+        // Whoever changes or removes a value takes it away from our provider. Only then is the slow digest needed.
+        var owners = new FieldOwners(found.Metadata().ManagedFields ?? []);
+        var isUntouched = keys.All(key => owners.IsOwnedByProvider($"data.{key}"));
+        return !isUntouched && written.Digest != DigestOf(found, keys.OfType<string>());
     }
 
     /// <summary>The recorded spec as a manifest; null if none is recorded.</summary>

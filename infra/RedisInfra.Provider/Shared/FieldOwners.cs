@@ -6,7 +6,7 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
 
-namespace RedisInfra.Provider.Health;
+namespace RedisInfra.Provider.Shared;
 
 /// <summary>
 /// Reads who has written which fields of an object. Whoever changes a field takes it away from its earlier owner. See
@@ -54,6 +54,9 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
 
     /// <param name="path">The path of a field in the spec: "spec.replicas".</param>
     public bool IsOwnedByPulumi(string path) => entries.Where(IsPulumi).SelectMany(ContentOf).Contains(path);
+
+    /// <param name="path">The path of a field in the data: "data.password".</param>
+    public bool IsOwnedByProvider(string path) => entries.Where(IsProvider).SelectMany(ContentOf).Contains(path);
 
     private static ObservedEditor? ReadSpecEditor(V1ManagedFieldsEntry entry)
     {
