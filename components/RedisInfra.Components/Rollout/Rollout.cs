@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
@@ -32,6 +33,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         var args = new Args(spec with { Moves = MayMovePods(scope) ? moves : null })
         {
             Kubernetes = scope.Kubernetes,
+            Template = sets[0].Template,
             Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
             // Mocks of users' tests return no outputs.
@@ -69,6 +71,10 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         /// </summary>
         [Input("allowsLoss")]
         public required Input<bool> AllowsLoss { get; init; }
+
+        /// <summary>The pod template of the servers, to find edits by hand.</summary>
+        [Input("template")]
+        public Input<PodTemplateSpecArgs>? Template { get; init; }
 
         /// <inheritdoc cref="DataCheck.CheckedPods"/>
         [Input("checkedPods")]

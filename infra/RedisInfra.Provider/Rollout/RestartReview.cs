@@ -85,7 +85,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
         };
 
-        bool IsReverted(V1Pod pod) => moving.Contains(pod) || environment.RevertedPods.Restarts(pod.Uid()) is true;
+        bool IsReverted(V1Pod pod) => moving.Contains(pod) || RestartsOnRevert(pod, objects.WorkloadOf(pod)) is true;
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
@@ -184,14 +184,13 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
 
         var applied = Annotation(workload, TemplateAnnotation.Key);
         var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
-        var isDeclaredAsBefore = declaredDigests.All(declared => declared == applied);
-        if (!isDeclaredAsBefore || !TemplateEdits.IsEdited(inputs.Pod, workload))
-            return declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
-
-        var restarts = RestartRule.RestartsOnRevert(pod, inputs.Pod, workload, set);
-        environment.RevertedPods.Record(pod.Uid(), restarts);
-        return restarts;
+        return RestartsOnRevert(pod, workload)
+            ?? declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
     }
+
+    private bool? RestartsOnRevert(V1Pod pod, JsonObject? workload) => workload is null || inputs.Digests is null
+        ? null
+        : RestartRule.RestartsOnRevert(pod, inputs.Pod, inputs.Digests, workload);
 
     private static string? Annotation(JsonObject? workload, string key) => workload?.Metadata().Annotations.Find(key);
 }

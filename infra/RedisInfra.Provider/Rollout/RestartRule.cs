@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -25,15 +26,22 @@ internal static class RestartRule
         return set is not null && StuckPods.IsOutdated(pod, set);
     }
 
-    /// <summary>Whether a pod restarts when the template of its workload, which was edited by hand, is reverted.
-    /// </summary>
+    /// <summary>Whether a pod restarts when an edit by hand to the template of its workload is reverted.</summary>
     /// <param name="pod">A pod that exists.</param>
     /// <param name="declared">The declared pod template.</param>
+    /// <param name="digests">The digests of the declared templates, by the names of their workloads.</param>
     /// <param name="workload">The pod's workload.</param>
-    /// <param name="set">The same workload if it is a StatefulSet; otherwise null.</param>
-    public static bool RestartsOnRevert(V1Pod pod, DeclaredPod declared, JsonObject workload, V1StatefulSet? set)
+    /// <returns>Null if nothing is reverted: the template wasn't edited, or a new one is declared.</returns>
+    public static bool? RestartsOnRevert(
+        V1Pod pod, DeclaredPod declared, IReadOnlyDictionary<string, string> digests, JsonObject workload)
     {
+        var applied = workload.Metadata().Annotations.Find(TemplateAnnotation.Key);
+        var isDeclaredAsBefore = digests.TryGetValue(workload.Name(), out var digest) && digest == applied;
+        if (!isDeclaredAsBefore || !TemplateEdits.IsEdited(declared, workload))
+            return null;
+
         // With any other strategy, Kubernetes may replace the pod with an edited one at any moment.
+        var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
         var hasOlderTemplate = set is { Spec.UpdateStrategy.Type: "OnDelete" } && StuckPods.IsOutdated(pod, set);
         if (!hasOlderTemplate)
             return true;

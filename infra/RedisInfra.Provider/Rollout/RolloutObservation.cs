@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 
@@ -10,10 +11,10 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>The StatefulSets and pods that a Rollout's selector matches, and what follows from them.</summary>
 /// <param name="Now">The time of the observation, on the clock of the Kubernetes cluster.</param>
 internal sealed record RolloutObservation(
-    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
-    RevertedPods Reverted, DateTimeOffset Now)
+    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods, DateTimeOffset Now)
 {
     private readonly Dictionary<string, string> _digests = Inputs.Digests;
+    private readonly DeclaredPod? _template = DeclaredPod.From(Inputs.Bag);
 
     /// <summary>The declared StatefulSets that exist, in their order.</summary>
     public IReadOnlyList<V1StatefulSet> Sets { get; } =
@@ -46,14 +47,14 @@ internal sealed record RolloutObservation(
     /// taken on an edit by hand is left out, because the DataCheck hasn't checked its restart.
     /// </summary>
     public ImmutableArray<RolloutPod> Outdated =>
-        Find((pod, set) => StuckPods.IsOutdated(pod, set) && Reverted.Restarts(pod.Uid()) is not false);
+        Find((pod, set) => StuckPods.IsOutdated(pod, set) && RestartsOnRevert(pod, set) is not false);
 
     /// <summary>The pods that are outdated, or will be when an edit by hand is reverted.</summary>
     public ImmutableArray<RolloutPod> Drifted =>
-        Find((pod, set) => Reverted.Restarts(pod.Uid()) ?? StuckPods.IsOutdated(pod, set));
+        Find((pod, set) => RestartsOnRevert(pod, set) ?? StuckPods.IsOutdated(pod, set));
 
     /// <summary>The pods that are outdated once the declared templates are applied.</summary>
-    public ImmutableArray<RolloutPod> PredictedRestarts => Find((pod, set) => Reverted.Restarts(pod.Uid())
+    public ImmutableArray<RolloutPod> PredictedRestarts => Find((pod, set) => RestartsOnRevert(pod, set)
         ?? RestartRule.Restarts(pod, _digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set));
 
     /// <summary>
@@ -79,6 +80,12 @@ internal sealed record RolloutObservation(
         var otherShards = Sets.Select(set => set.PodNames()).Where(names => !names.Intersect(deleted).Any());
         return otherShards.All(ready.IsSupersetOf);
     }
+
+    /// <summary>The template is the one of the servers, and says nothing about Sentinels.</summary>
+    private bool? RestartsOnRevert(V1Pod pod, V1StatefulSet set) =>
+        _template is null || pod.ServerContainer() == ServerContainers.Sentinel
+            ? null
+            : RestartRule.RestartsOnRevert(pod, _template, _digests, KubeModels.ToJson(set));
 
     private bool IsCrashing(V1Pod pod) => PodDiagnosis.IsCrashing(pod, Now);
 

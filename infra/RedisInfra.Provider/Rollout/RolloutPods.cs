@@ -42,7 +42,7 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     {
         var sets = await SetsAsync(cancellationToken);
         var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        return new(inputs, sets, pods, environment.RevertedPods, environment.Time.GetUtcNow() + client.ClockOffset);
+        return new(inputs, sets, pods, environment.Time.GetUtcNow() + client.ClockOffset);
     }
 
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>

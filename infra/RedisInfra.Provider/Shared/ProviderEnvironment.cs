@@ -28,9 +28,6 @@ internal sealed record ProviderEnvironment(
     /// <summary>Whether the provider also serves an engine that asks for another version.</summary>
     public bool AcceptsAnyVersion { get; init; }
 
-    /// <summary>The pods of workloads whose template was edited by hand.</summary>
-    public RevertedPods RevertedPods { get; } = new();
-
     /// <summary>The environment of this machine.</summary>
     public static ProviderEnvironment System(CancellationToken engineGone) =>
         new(TimeProvider.System, OpenSharedAsync, engineGone)
