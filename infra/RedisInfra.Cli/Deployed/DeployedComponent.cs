@@ -96,9 +96,15 @@ internal sealed class DeployedComponent
             throw new DiagnosticException(StopErrors.Stopped.At(Name));
     }
 
-    /// <summary>The topologies with their passwords. The state must have been exported with its secrets.</summary>
+    /// <summary>The topologies, with their passwords unless these are encrypted.</summary>
     public IReadOnlyList<TopologyLogin> ReadLogins() =>
-        [.. Topologies.Select(topology => ReadLogin(topology) with { GrownCluster = FindGrownCluster(topology) })];
+    [
+        .. Topologies.Select(topology => ReadLogin(topology) with
+        {
+            GrownCluster = FindGrownCluster(topology),
+            PasswordSecret = IsZookeeper ? null : $"{Name}-access",
+        }),
+    ];
 
     /// <summary>The "host:port" for clients, or one for each pool; empty while the state has no outputs.</summary>
     public IReadOnlyList<string> ReadEndpoints()
@@ -205,7 +211,8 @@ internal sealed class DeployedComponent
         var spec = ReadSpec<ClusterSpec>(inputs) ?? ReadSpec<DeclaredSet>(inputs) ?? ReadSpec<PoolSpec>(inputs)
             ?? ReadSpec<EnsembleSpec>(inputs)
             ?? throw new InvalidOperationException($"The kind of the topology {topology.Name} isn't known.");
-        var access = new ClusterAccess { User = (string?)inputs["username"], Password = (string?)inputs["password"] };
+        var password = (string?)(inputs["password"] as JsonValue);
+        var access = new ClusterAccess { User = (string?)inputs["username"], Password = password };
         return new TopologyLogin(spec, access, PodLocation.Read(inputs["kubernetes"])?.CaSecret);
     }
 

@@ -20,10 +20,13 @@ internal sealed class DeployedTakeover(TakeoverInputs inputs, PodLocation locati
 
     public PodLocation Location => location;
 
+    public static bool IsIn(StateResource resource) =>
+        resource.Type == ResourceType && (string?)resource.Inputs["kind"] == TakeoverSpec.Kind;
+
     /// <summary>Reads the takeover from its DataImportCheck; null for other resources.</summary>
     public static DeployedTakeover? From(StateResource resource, PodLocation? location)
     {
-        if (resource.Type != ResourceType || (string?)resource.Inputs["kind"] != TakeoverSpec.Kind || location is null)
+        if (!IsIn(resource) || location is null)
             return null;
         InputValues.Write(resource.Inputs).TryGetMap(out var bag);
         return new(new(new(bag!, bag!)), location);

@@ -12,6 +12,8 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     /// <summary>The output with the identity of the resource's cluster.</summary>
     public const string IdentityName = "clusterIdentity";
 
+    private static readonly string[] s_locationInputs = ["kubernetes", Declaration.InputName, "domain"];
+
     /// <summary>Its outputs; empty while an operation on it is pending, because they may be outdated.</summary>
     public JsonObject Outputs { get; init; } = [];
 
@@ -22,8 +24,7 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     public string Name => Urn[(Urn.LastIndexOf(':') + 1)..];
 
     /// <summary>Whether a value that is needed to find its objects is encrypted, such as a kubeconfig.</summary>
-    public bool HasEncryptedLocation =>
-        HasSecret(Inputs["kubernetes"]) || HasSecret(Inputs[Declaration.InputName]);
+    public bool HasEncryptedLocation => s_locationInputs.Any(name => HasSecret(Inputs[name]));
 
     /// <summary>The resources in a document of <c>pulumi stack export</c>.</summary>
     public static IReadOnlyList<StateResource> AllIn(JsonNode state)

@@ -28,6 +28,9 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     /// <summary>What the deployment lacks for production; null if the deployment couldn't be checked.</summary>
     public IReadOnlyList<ProductionGap>? Gaps { get; init; }
 
+    /// <summary>Whether a Secret may differ from the state, so that the check needs the decrypted state.</summary>
+    public bool HasDoubtfulSecrets { get; init; }
+
     /// <exception cref="DiagnosticException">RI4010: the deployment is in another Kubernetes cluster.</exception>
     public static async Task<DeploymentStatus> ReadAsync(
         DeployedComponent deployment, CancellationToken cancellationToken)
@@ -73,6 +76,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration))
         {
             ObservedAt = observation.Time,
+            HasDoubtfulSecrets = health.Findings.Any(finding => finding.Message.Is(HealthErrors.StateOutdated))
+                || deployment.ReadLogins().Any(login => !login.IsKnownFrom(observation)),
             Endpoints = deployment.ReadEndpoints(),
             Totals = declaration.IsStopped ? null : DeploymentTotals.From(declaration, observation),
             Gaps = [.. ProductionChecklist.FindGaps(declaration, deployment.IsProtected, health.Predictions)],

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
@@ -41,7 +42,21 @@ internal static class StatusCommand
             // Each check reads the state again, because an update changes what is declared.
             async Task<StackStatus> ReadAsync(CancellationToken cancellationToken)
             {
-                var records = await StateReader.ReadRecordsAsync(found, cancellationToken);
+                // Decrypting the state is slow on purpose, and most checks don't need it.
+                var resources = StateResource.AllIn(await found.ReadAsync(mayCreate: false, [], cancellationToken));
+                if (!resources.Any(resource => resource.HasEncryptedLocation || DeployedTakeover.IsIn(resource)))
+                {
+                    var status = await CheckAsync(new(DeployedComponent.AllIn(resources)), cancellationToken);
+                    if (!status.Deployments.Any(deployment => deployment.HasDoubtfulSecrets))
+                        return status;
+                }
+
+                var decrypted = await StateReader.ReadRecordsAsync(found, cancellationToken);
+                return await CheckAsync(decrypted, cancellationToken);
+            }
+
+            async Task<StackStatus> CheckAsync(StackRecords records, CancellationToken cancellationToken)
+            {
                 if (!hasFoundCluster)
                     await FindClusterAsync(console, records, cancellationToken);
                 hasFoundCluster = records.UsesCurrentContext;
