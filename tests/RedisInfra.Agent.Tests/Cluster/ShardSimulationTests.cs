@@ -19,10 +19,6 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
     public void Agents_AFewSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(0, 100, seed => Run(new(seed)));
 
     [Fact]
-    [Trait("Category", "Slow")]
-    public void Agents_MoreSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(100, 1_000, seed => Run(new(seed)));
-
-    [Fact]
     [Trait("Category", "Soak")]
     public void Agents_ManySeeds_KeepTheKeysAndRecover() => Seeds.ManyPass(seed => Run(new(seed)));
 

@@ -16,10 +16,6 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Agents_AFewSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(0, 60, seed => Run(new(seed)));
 
     [Fact]
-    [Trait("Category", "Slow")]
-    public void Agents_MoreSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(60, 1_000, seed => Run(new(seed)));
-
-    [Fact]
     [Trait("Category", "Soak")]
     public void Agents_ManySeeds_KeepTheKeysAndRecover() => Seeds.ManyPass(seed => Run(new(seed)));
 

@@ -15,7 +15,7 @@ public sealed class ServerSimulationTests(ITestOutputHelper output)
     public void Agent_AFewSeeds_LosesNoPromisedWrite() => Seeds.AllPass(0, 300, seed => Run(new(seed)));
 
     [Fact]
-    [Trait("Category", "Slow")]
+    [Trait("Category", "Soak")]
     public void Agent_ManySeeds_LosesNoPromisedWrite() => Seeds.ManyPass(seed => Run(new(seed)));
 
     [Fact]
