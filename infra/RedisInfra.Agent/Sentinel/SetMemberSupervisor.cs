@@ -235,9 +235,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         if (self.Phase != MemberPhase.Running)
             return;
-        if (SetPromotion.Explain(Pod.Events.Role, self, set, isFirstLook: !_state.HasSeenRole) is { } change)
+        if (SetPromotion.Explain(Pod.Events.Role, self, set, _state.LastSeen) is { } change)
             Pod.Events.NoteRole(change);
-        _state = _state with { HasSeenRole = true };
+        _state = _state with { LastSeen = set };
         if (self.IsMaster)
             _promotions.NoteMaster();
         else
@@ -357,8 +357,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         /// </summary>
         public long? LinkedAt { get; init; }
 
-        /// <summary>Whether this agent has seen its server running.</summary>
-        public bool HasSeenRole { get; init; }
+        /// <summary>What the peers answered when this agent last saw its server running.</summary>
+        public SentinelObservation? LastSeen { get; init; }
 
         /// <summary>What the peers were last told; null before the first query.</summary>
         public MemberNews? Announced { get; init; }

@@ -167,7 +167,7 @@ public sealed class MemberTests : SetTest
         await Task.WhenAll(Set.Members.Select(member => Set.StartAsync(member)));
         var promoted = await Set.FormedAsync();
         Assert.Equal("1", await Set.AskAsync(promoted, "GET", "last"));
-        Assert.Contains("because the old master had lost its data", promoted.Log);
+        await promoted.UntilLoggedAsync("because the old master had lost its data", Set.Deadline);
     }
 
     [Fact]

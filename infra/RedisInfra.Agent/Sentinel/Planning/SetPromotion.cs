@@ -11,8 +11,9 @@ public static class SetPromotion
     /// <param name="last">The role in which the member was last seen.</param>
     /// <param name="self">The member.</param>
     /// <param name="set">What its peers have answered.</param>
-    /// <param name="isFirstLook">Whether the agent has just started, so that a promotion may be long past.</param>
-    public static RoleChange? Explain(RoleState last, MemberReport self, SentinelObservation set, bool isFirstLook)
+    /// <param name="before">Their previous answers; null in a new agent, so that a promotion may be long past.</param>
+    public static RoleChange? Explain(
+        RoleState last, MemberReport self, SentinelObservation set, SentinelObservation? before)
     {
         if (self.IsSwitchingOver)
             return null;
@@ -22,19 +23,22 @@ public static class SetPromotion
         if (last.Master is not { Length: > 0 } host || host == self.Host)
             return RoleChange.ToMaster;
 
-        var former = set.Members.FirstOrDefault(member => member.Host == host);
-        var isStartOfSet = last.Role == ServingRole.None && set.IsComplete;
-        if (isStartOfSet && former?.Contents < self.Contents)
+        // By now, the old master may have copied the data of this member.
+        var election = before is { IsComplete: true } ? before : set;
+        var isStartOfSet = last.Role == ServingRole.None && election.IsComplete;
+        if (isStartOfSet && election.Members.Any(member => member.Host == host && member.Contents < self.Contents))
             return RoleChange.Failover(self.Host, host, PromotionCauses.DataLost);
         if (isStartOfSet)
             return RoleChange.ToMaster;
+
+        var former = set.Members.FirstOrDefault(member => member.Host == host);
         if (former is not { Phase: MemberPhase.Running })
             return RoleChange.Failover(self.Host, host, CauseOfFailover(former));
         if (former.IsMaster || former.IsSwitchingOver)
             return null;
 
         // Only in a switchover does the old master follow the new master without having to join the set again.
-        var mayHaveRejoined = isFirstLook && former.Term.Master != host;
+        var mayHaveRejoined = before is null && former.Term.Master != host;
         return former.HasJoined && former.Upstream == self.Host && !mayHaveRejoined
             ? RoleChange.Switchover(self.Host, host, CauseOfSwitchover(former))
             : RoleChange.Failover(self.Host, host, CauseOfFailover(former));
