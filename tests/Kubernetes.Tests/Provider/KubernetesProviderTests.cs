@@ -1,4 +1,3 @@
-using Pulumi.Experimental.Provider;
 using RedisInfra.StandIns.Plugins;
 using RedisInfra.StandIns.Plugins.Kubernetes;
 

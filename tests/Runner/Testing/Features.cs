@@ -37,7 +37,7 @@ internal static class Features
         new("packages", "the release, the examples, and other languages",
             ["Packages", "Construction", "Languages", "Examples", "examples"]),
         new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
-            ["Api", "Infrastructure", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
+            ["Api", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
     ];
 
     /// <summary>The feature that runs a test, or null. The first folder below the test's project decides.</summary>
