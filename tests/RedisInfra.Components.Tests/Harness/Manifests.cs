@@ -57,14 +57,20 @@ internal sealed partial class Manifests(params string[] passwords)
 
     /// <summary>
     /// The declaration of the Preflight is left out, because the HealthCheck has the same one. So is the footprint of
-    /// the HealthCheck, which FootprintTests compares with the workloads.
+    /// the HealthCheck, which FootprintTests compares with the workloads, and the input "template" of the DataCheck
+    /// and the Rollout, which is the one of the workload.
     /// </summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
         Digest().Replace(
             ManifestYaml.WriteCompact(
-                request.Inputs.RemoveRange(["declaration", "footprint"]), script => s_scripts[script]),
+                request.Inputs.RemoveRange(RepeatedInputsOf(request)), script => s_scripts[script]),
             "(digest)"),
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
+
+    private static string[] RepeatedInputsOf(MockResourceArgs request) =>
+        request.Type is "redisinfra:index:DataCheck" or "redisinfra:index:Rollout"
+            ? ["template"]
+            : ["declaration", "footprint"];
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>
     [GeneratedRegex("""(?<=-config-|config-digest: |version: )"?[0-9a-f]{10,16}"?|"?(?<![-\w])[0-9a-f]{16}\b"?""")]
