@@ -138,8 +138,10 @@ public sealed partial class ScaleTests : IAsyncLifetime
             + "1 to 3", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task In_TheEngineDiesInTheMiddle_TheNextUpFinishes()
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task In_TheEngineDiesInTheMiddle_TheNextUpFinishesOrRollsBack(int shards)
     {
         await UpAsync(null, Inputs(4, 1));
         await FillAsync();
@@ -151,9 +153,37 @@ public sealed partial class ScaleTests : IAsyncLifetime
         await Assert.ThrowsAnyAsync<Exception>(() => UpAsync(Inputs(4, 1), Inputs(3, 1)));
 
         _provider = Provider(CancellationToken.None);
-        await UpAsync(Inputs(4, 1), Inputs(3, 1));
+        await UpAsync(Inputs(4, 1), Inputs(shards, 1));
 
-        await AssertEvenAsync(3, members: 6);
+        await AssertEvenAsync(shards, members: 2 * shards);
+        await AssertReplicasAsync(shards, members: 2);
+    }
+
+    [Fact]
+    public async Task In_KeysWouldNotFitOrOneIsTooLargeToMove_ThePreviewRefuses()
+    {
+        await UpAsync(null, Inputs(4, 1));
+        await using var nodes = _servers.Connect();
+        await SendAsync(shard: 0, "CONFIG", "SET", "maxmemory", "20mb", "maxmemory-policy", "allkeys-lru");
+        await SendAsync(shard: 3, "CONFIG", "SET", "maxmemory", "20mb");
+        await FillAsync();
+        await PreviewAsync(Inputs(4, 1), Inputs(3, 1));
+
+        // The backlog is nearly empty, but the keys that arrive would fill it.
+        await SendAsync(shard: 0, "CONFIG", "SET", "repl-backlog-size", "19mb");
+        Assert.Matches("(?s)RI3206 .*would evict keys", await RefusalAsync());
+        await SendAsync(shard: 0, "CONFIG", "SET", "repl-backlog-size", "1mb");
+
+        // A sample wouldn't find the large key among the others.
+        await SendAsync(shard: 3, "EVAL", "for i = 1, 5000 do redis.call('SET', KEYS[1] .. i, 1) end", "1", "{a}");
+        await SendAsync(shard: 3, "SETRANGE", "{a}big", "5000000", "x");
+        Assert.Matches("RI3217 .*key {a}big at cache-3-0 takes", await RefusalAsync());
+
+        Task SendAsync(int shard, params string[] command) => nodes.ExecuteAsync(
+            _servers.Members.First(member => member.Shard == shard), [RespCommand.Create(command)], _deadline.Token);
+
+        async Task<string> RefusalAsync() =>
+            (await Assert.ThrowsAnyAsync<Exception>(() => PreviewAsync(Inputs(4, 1), Inputs(3, 1)))).Message;
     }
 
     [Fact]
