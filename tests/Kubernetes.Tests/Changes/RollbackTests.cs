@@ -58,6 +58,6 @@ public sealed class RollbackTests : ProjectFixture
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await Project.ReplacePodsAsync("cache-0");
 
-        void Declare(string more) => Project.WriteDeployment("cache", Standalone("128Mi", more));
+        void Declare(string more) => Project.WriteDeployment("cache", Servers.Standalone("128Mi", more));
     }
 }

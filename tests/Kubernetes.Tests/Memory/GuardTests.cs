@@ -22,18 +22,10 @@ public sealed class GuardTests(ITestOutputHelper output)
     /// <summary>A save takes at least this long, so that a writer could change every key meanwhile.</summary>
     private static readonly TimeSpan s_saveTime = TimeSpan.FromSeconds(10);
 
-    private static readonly Dictionary<string, string> s_persistence = new()
-    {
-        ["both"] = "{}",
-        ["aof"] = "{ snapshots: false }",
-        ["snapshots"] = "{ appendOnly: off }",
-        ["none"] = "{ appendOnly: off, snapshots: false }",
-    };
-
     public static IEnumerable<object[]> Cases =>
         from memory in new[] { "384Mi", "512Mi", "1Gi", "4Gi" }
         from engine in new[] { "redis", "valkey" }
-        from persistence in s_persistence.Keys
+        from persistence in Persistence.Keys
         select new object[] { memory, engine, persistence };
 
     [LabFact]
@@ -55,7 +47,7 @@ public sealed class GuardTests(ITestOutputHelper output)
             monitoring: {}
             metricsClients: [ { cidr: 0.0.0.0/0 } ]
             maxMemoryPolicy: allkeys-lru
-            persistence: {{s_persistence[persistence]}}
+            persistence: {{Persistence[persistence]}}
             # The values are random, so compressing them would only take the writer's CPU.
             config: { rdbcompression: "no" }
             storage: { claims: { size: 32Gi } }

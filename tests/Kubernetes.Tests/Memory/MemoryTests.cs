@@ -5,57 +5,39 @@ namespace Kubernetes.Tests.Memory;
 /// <summary>Whatever clients do, no single server is killed for memory, and each can load its files again.</summary>
 public sealed class MemoryTests
 {
-    private const string Replica = "copy";
-
-    private static readonly Dictionary<string, string> s_persistence = new()
-    {
-        ["both"] = "{}",
-        ["log"] = "{ snapshots: false }",
-        ["snapshots"] = "{ appendOnly: off }",
-        ["none"] = "{ appendOnly: off, snapshots: false }",
-        [Replica] = "{}",
-    };
+    public static IEnumerable<object[]> Cases =>
+        from memory in new[] { "64Mi", "512Mi" }
+        from persistence in Persistence.Keys
+        select new object[] { memory, persistence };
 
     [LabFact]
-    public Task Servers_OfTheSmallestSize_AreNeverKilled() => RunAsync("64Mi");
+    public Task Server_OfTheSmallestSize_IsNeverKilled() => Server_OfEachKind_IsNeverKilled("64Mi", "both");
 
-    [LabFact(Timeout = 45 * 60 * 1000)]
+    [LabTheory]
     [Trait("Category", "Soak")]
-    public Task Servers_OfTheDefaultSize_AreNeverKilled() => RunAsync("512Mi");
-
-    private static async Task RunAsync(string memory)
+    [MemberData(nameof(Cases))]
+    public async Task Server_OfEachKind_IsNeverKilled(string memory, string persistence)
     {
         await using var project = await CliProject.CreateAsync();
-        await File.WriteAllTextAsync(project.StackFile, $"""
-            config:
-              kubernetes:context: {Lab.Context}
-              kubernetes:namespace: {project.Namespace}
-              redis-infra:redis:
-
-            """ + string.Concat(s_persistence.Select(one => $$"""
-                    {{one.Key}}: { topology: standalone, networkPolicy: false, persistence: {{one.Value}},
-                      resources: { cpu: 10m, memory: {{memory}} } }
-
-                """)));
+        var lines = $"{{ topology: standalone, networkPolicy: false, resources: {{ cpu: 10m, memory: {memory} }} }}";
+        project.WriteDeployments(("full", lines), ("copy", lines));
+        project.Set("full.persistence", Persistence[persistence]);
         (await project.UpAsync()).Succeeded();
-        await using var replica = await ConnectAsync(project, Replica, $"{Replica}-0");
+        await using var server = await ConnectAsync(project, "full", "full-0");
+        await using var replica = await ConnectAsync(project, "copy", "copy-0");
 
-        foreach (var name in s_persistence.Keys.Except([Replica]))
-        {
-            await using var server = await ConnectAsync(project, name, $"{name}-0");
-            await FillAsync(server);
-            await SaveAsync(server, name is "both" or "log" ? "BGREWRITEAOF" : "BGSAVE");
-            await SyncAsync(server, replica);
-            await server.StallClientsAsync();
-            var keys = (await server.InfoAsync()).KeyCount;
-            await server.AssertNeverKilledAsync();
-            await replica.AssertNeverKilledAsync();
+        await FillAsync(server);
+        await SaveAsync(server, persistence is "both" or "aof" ? "BGREWRITEAOF" : "BGSAVE");
+        await SyncAsync(server, replica);
+        await server.StallClientsAsync();
+        var keys = (await server.InfoAsync()).KeyCount;
+        await server.AssertNeverKilledAsync();
+        await replica.AssertNeverKilledAsync();
 
-            await project.ReplacePodsAsync(server.Pod);
-            await server.AssertNeverKilledAsync();
-            if (name != "none")
-                Assert.Equal($"{keys}", await project.RedisAsync(server.Pod, "DBSIZE"));
-        }
+        await project.ReplacePodsAsync(server.Pod);
+        await server.AssertNeverKilledAsync();
+        if (persistence != "none")
+            Assert.Equal($"{keys}", await project.RedisAsync(server.Pod, "DBSIZE"));
     }
 
     /// <summary>First until writes are refused. Then larger values evict the small ones.</summary>
@@ -79,9 +61,10 @@ public sealed class MemoryTests
         await server.UntilAsync(IsIdle, "the save ends");
     }
 
-    /// <summary>The replica is full with the keys of the last server, and a second one never reads.</summary>
+    /// <summary>The replica is full of other keys, and a second one never reads.</summary>
     private static async Task SyncAsync(StressedServer server, StressedServer replica)
     {
+        await replica.WriteAsync(Large);
         await server.AskAsync("CONFIG", "SET", "repl-diskless-sync-delay", "0");
         await replica.AskAsync("CONFIG", "SET", "masteruser", "default", "masterauth", server.Password);
         await replica.AskAsync("REPLICAOF", server.Address, $"{Port}");

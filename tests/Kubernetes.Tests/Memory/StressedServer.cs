@@ -23,6 +23,14 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
 
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
+    public static readonly Dictionary<string, string> Persistence = new()
+    {
+        ["both"] = "{}",
+        ["aof"] = "{ snapshots: false }",
+        ["snapshots"] = "{ appendOnly: off }",
+        ["none"] = "{ appendOnly: off, snapshots: false }",
+    };
+
     private readonly ProxyClient _client = new(address, Port, password) { Timeout = TimeSpan.FromMinutes(2) };
 
     public string Pod => pod;
