@@ -5,9 +5,6 @@ internal static class Servers
 {
     public const string NoPersistence = "persistence: { appendOnly: off, snapshots: false }";
 
-    /// <summary>A setting whose mistake only a starting server finds.</summary>
-    public const string BrokenConfig = "config: { tcp-backlog: many }";
-
     /// <summary>The lines of a single server on a PVC.</summary>
     public static string Standalone(string memory, string more = "") => $$"""
         topology: standalone

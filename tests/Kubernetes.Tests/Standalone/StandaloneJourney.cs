@@ -111,6 +111,29 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
+    public async Task Up_NewPodsCantStart_StopsAtTheTestPodUnlessAllowed_AndRollsBack()
+    {
+        var stackFile = await File.ReadAllTextAsync(Project.StackFile);
+        var starts = await Project.PodStartsAsync();
+        Project.Set("cache.agent.image", Lab.OldRedisImage);
+        (await Project.UpAsync()).Failed("RI4813 ", "\"dotnet\": executable file not found");
+        Project.Set("cache.agent", null);
+        Project.Set("cache.config.tcp-backlog", "many");
+        var refusal = (await Project.UpAsync()).Failed("RI4813 ", "tcp-backlog many", "No pod was restarted");
+        Assert.Equal(starts, await Project.PodStartsAsync());
+
+        Project.Set("cache.allowDataLoss", refusal.Consent);
+        (await Project.UpAsync()).Failed("RI4670 ", "tcp-backlog");
+
+        await File.WriteAllTextAsync(Project.StackFile, stackFile);
+        (await Project.RunAsync("up", "--yes")).Succeeded();
+
+        await HaveKeysAsync("cache");
+        // A new pod only starts if the files that it mounts still exist.
+        await Project.ReplacePodsAsync("cache-0");
+    }
+
+    [Step]
     public async Task Up_AfterCtrlC_RollsBack_AndChangesTheExportersPasswordWithoutARestart()
     {
         const string Moment = "StatefulSet files-server updating";
