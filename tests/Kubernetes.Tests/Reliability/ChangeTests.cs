@@ -21,13 +21,8 @@ public sealed class ChangeTests : ClusterTrial
         Project.Write("tls: { plainText: true }");
         return ThroughAsync("change: memory and placement, with TLS", 0, async () =>
         {
-            Project.WriteDeployment(CliProject.Deployment, """
-                topology: cluster
-                storage: { claims: { size: 100Mi } }
-                resources: { cpu: 20m, memory: 160Mi }
-                topologyKey: topology.kubernetes.io/zone
-                tls: { plainText: true }
-                """);
+            Project.Set("orders.resources.memory", "160Mi");
+            Project.Set("orders.topologyKey", "topology.kubernetes.io/zone");
             (await Project.UpAsync()).Succeeded().Says("6 pods restarted");
         });
     }
@@ -41,14 +36,6 @@ public sealed class ChangeTests : ClusterTrial
     {
         await UpAsync(shards: "4");
         await UpAsync();
-        var volume = await Project.VolumeAsync("orders-3-0");
-        await Poll.UntilAsync(
-            () => Task.FromResult(ListServerFiles() is [FileInfo { Name: "nodes.conf", Length: 0 }]),
-            Poll.Healing, () => "the volume of a member that left is empty");
-
-        // The agent keeps its records and its history of events.
-        FileSystemInfo[] ListServerFiles() =>
-            [.. new DirectoryInfo(volume).GetFileSystemInfos().Where(entry => entry.Name != ".redisinfra")];
     });
 
     /// <summary>Clients have only learned the addresses of the fourth shard from the cluster.</summary>

@@ -1,3 +1,5 @@
+using Kubernetes.Tests.Scaling;
+
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>Scaling that meets an obstacle ends as declared, or says why and continues later.</summary>
@@ -10,16 +12,16 @@ public sealed class ScalingTests : ClusterTrial
     [LabFact]
     public Task Out_KilledAndSetBack_EndsAsDeclared() => ScaleAsync("up is killed, and set back", async () =>
     {
-        await using (await StartAsync("4"))
-            await HasSlotsAsync(count => count > 0);
+        Project.Write(shards: "4");
+        await Project.KillUpWhileSlotsMoveAsync("orders-topology", "--skip-preview");
     });
 
     [LabFact]
     public Task In_KilledAndSetBack_EndsAsDeclared() => ScaleAsync("a drain is killed, and set back", async () =>
     {
         await UpAsync(shards: "4");
-        await using (await StartAsync("3"))
-            await HasSlotsAsync(count => count < 4096);
+        Project.Write(shards: "3");
+        await Project.KillUpWhileSlotsMoveAsync("orders-drain", "--skip-preview");
         await HasFourAsync();
     });
 
@@ -27,7 +29,7 @@ public sealed class ScalingTests : ClusterTrial
     public Task In_SetBackAfterItsDrain_EndsAsDeclared() => ScaleAsync("set back right after the drain", async () =>
     {
         await UpAsync(shards: "4");
-        await using (var run = await StartAsync("3"))
+        await using (var run = StartUp("3"))
             await run.WaitForAsync("orders-drain updated", CliProject.Limit);
         Assert.StartsWith("MOVED", await Project.RedisAsync(New, "GET a"));
         await HasFourAsync();
@@ -44,8 +46,8 @@ public sealed class ScalingTests : ClusterTrial
     public Task Out_PodsEvicted_EndsAsDeclared() => ScaleAsync("two masters are evicted meanwhile", async () =>
     {
         var source = (await Cluster.ShardAsync(0)).Master;
-        await using var run = await StartAsync("4");
-        await HasSlotsAsync(count => count > 0);
+        await using var run = StartUp("4");
+        await Cluster.WaitUntilSlotsMoveAsync(run, "orders-topology");
         await Project.DeletePodsAsync(source, New);
         (await run.EndAsync(CliProject.Limit)).Succeeded();
     });
@@ -53,8 +55,8 @@ public sealed class ScalingTests : ClusterTrial
     [LabFact]
     public Task Out_ApiServerGone_EndsAsDeclared() => ScaleAsync("the API server is gone for 30 s", async () =>
     {
-        await using var run = await StartAsync("4");
-        await HasSlotsAsync(count => count > 0);
+        await using var run = StartUp("4");
+        await Cluster.WaitUntilSlotsMoveAsync(run, "orders-topology");
         await using (await PodFaults.KillLabServerAsync("kube-apiserver"))
             await Task.Delay(TimeSpan.FromSeconds(30));
         // It continues by itself, unless the API server starts too slowly.
@@ -84,29 +86,15 @@ public sealed class ScalingTests : ClusterTrial
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     });
 
-    private async Task<CliRun> StartAsync(string shards)
+    private CliRun StartUp(string shards)
     {
         Project.Write(shards: shards);
-        var run = Project.Start("up", "--yes", "--skip-preview");
-        await run.WaitForAsync(shards == "4" ? "orders-topology updating" : "orders-drain updating", CliProject.Limit);
-        return run;
+        return Project.Start("up", "--yes", "--skip-preview");
     }
 
     private async Task HasFourAsync()
     {
         await UpAsync(shards: "4");
-        await HasSlotsAsync(count => count == 4096);
-    }
-
-    /// <summary>Waits until the fourth shard has such a number of slots.</summary>
-    private async Task HasSlotsAsync(Func<long, bool> isMeant)
-    {
-        var address = (await Cluster.AddressesAsync())[New];
-        var id = await Cluster.AskAsync(address, "CLUSTER", "MYID");
-        await Poll.UntilAsync(
-            async () => isMeant((await Cluster.ReplyAsync(address, "CLUSTER", "SLOTS")).Items
-                .Where(range => range.Items.Skip(2).Any(node => node.Items[2].Text == id))
-                .Sum(range => range.Items[1].Integer - range.Items[0].Integer + 1)),
-            TimeSpan.FromMinutes(1), () => "slots of the fourth shard");
+        await Cluster.IsEvenAsync(shards: 4, members: 8);
     }
 }

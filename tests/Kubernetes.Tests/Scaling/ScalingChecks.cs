@@ -1,21 +1,11 @@
-using System.Text.RegularExpressions;
 using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Scaling;
 
 /// <summary>What must hold when a cluster gets or loses members.</summary>
-internal static partial class ScalingChecks
+internal static class ScalingChecks
 {
     private const int SlotCount = 16384;
-
-    /// <summary>Applies a change between three and four shards, which must move what its preview says.</summary>
-    public static async Task UpMovesWhatThePreviewSaysAsync(this CliProject project)
-    {
-        var preview = (await project.RunAsync("preview")).Succeeded();
-        var planned = MovedAmount().Match(preview.Output);
-        Assert.True(planned.Success, preview.Output);
-        (await project.UpAsync()).Succeeded().Says($"{planned.Value} moved");
-    }
 
     /// <summary>
     /// Waits until the cluster has exactly so many members, all know each other, and slots and replicas are even.
@@ -53,24 +43,30 @@ internal static partial class ScalingChecks
         }
     }
 
-    /// <summary>Kills an update as soon as the master at this address no longer owns so many slots.</summary>
-    public static async Task KillWhenSlotsLeaveAsync(
-        this LiveCluster cluster, CliRun run, string address, int ownedSlots)
+    /// <summary>Runs <c>up</c>, and kills it as soon as this resource has moved its first slots.</summary>
+    public static async Task KillUpWhileSlotsMoveAsync(
+        this CliProject project, string resource, params string[] options)
     {
-        // The move is short, so this loop doesn't pause.
-        using var deadline = new CancellationTokenSource(Poll.Healing);
-        while (!run.HasExited && await cluster.CountOwnSlotsAsync(address) == ownedSlots)
-            deadline.Token.ThrowIfCancellationRequested();
-
-        Assert.False(run.HasExited, run.Text);
+        await using var run = project.Start("up", ["--yes", .. options]);
+        await new LiveCluster(project).WaitUntilSlotsMoveAsync(run, resource);
         await run.KillAsync();
     }
 
-    /// <summary>The number of slots that a member owns in its own view.</summary>
-    public static async Task<int> CountOwnSlotsAsync(this LiveCluster cluster, string address)
+    /// <summary>Waits until a resource has moved its first slots. The update must have only just started.</summary>
+    public static async Task WaitUntilSlotsMoveAsync(this LiveCluster cluster, CliRun run, string resource)
     {
-        var lines = (await cluster.AskAsync(address, "CLUSTER", "NODES")).Split('\n');
-        return CountSlots(lines.Single(line => line.Contains("myself", StringComparison.Ordinal)));
+        var witness = (await cluster.AddressesAsync()).Values.First();
+        var before = await ReadSharesAsync();
+        await run.WaitForAsync($"{resource} updating", CliProject.Limit);
+
+        // The move is short, so this loop doesn't pause.
+        using var deadline = new CancellationTokenSource(Poll.Healing);
+        while (!run.HasExited && before.SetEquals(await ReadSharesAsync()))
+            deadline.Token.ThrowIfCancellationRequested();
+        Assert.False(run.HasExited, run.Text);
+
+        async Task<HashSet<int>> ReadSharesAsync() =>
+            [.. (await cluster.AskAsync(witness, "CLUSTER", "NODES")).Split('\n').Select(CountSlots)];
     }
 
     private static bool IsEven(string nodes, int shards, int members)
@@ -97,7 +93,4 @@ internal static partial class ScalingChecks
         return ranges.Select(range => range.Trim().Split('-'))
             .Sum(ends => int.Parse(ends[^1]) - int.Parse(ends[0]) + 1);
     }
-
-    [GeneratedRegex("4,096 slots with [0-9,]+ keys")]
-    private static partial Regex MovedAmount();
 }
