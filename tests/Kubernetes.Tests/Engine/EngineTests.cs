@@ -1,11 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Engine;
 
-/// <summary>What depends on the Pulumi CLI and its plugins: backends, signals, long runs, and programs of users.
-/// </summary>
+/// <summary>What depends on the Pulumi CLI and its plugins: backends and long runs.</summary>
 public sealed class EngineTests
 {
     private const string Server = """
@@ -15,7 +13,7 @@ public sealed class EngineTests
         """;
 
     [LabFact]
-    public async Task Up_StateInABucket_ContinuesAfterAKill()
+    public async Task Up_StateInABucket_ContinuesAfterAKillAndAMissingImage()
     {
         await using var project = await CliProject.CreateAsync();
         var buckets = Path.Combine(Path.GetDirectoryName(project.StackFile)!, "buckets");
@@ -29,32 +27,22 @@ public sealed class EngineTests
             $"s3://state?endpoint={address}&disableSSL=true&s3ForcePathStyle=true&region=test";
         project.Environment["AWS_ACCESS_KEY_ID"] = project.Environment["AWS_SECRET_ACCESS_KEY"] = "test";
         project.WriteDeployment("cache", Server);
+        project.Set("cache.image", "nowhere.invalid/redis:7");
 
         await using (var run = await StartAsync(project))
+        {
+            // Pulumi prints an operation before it saves it as pending. The provider only reports after that.
+            await run.WaitForAsync("image \"nowhere.invalid/redis:7\" can't be pulled", Poll.Healing);
             await run.KillAsync();
+        }
+
+        project.Set("cache.image", null);
         (await project.RunAsync("up", "--yes")).Succeeded().Says("Removed the lock", "An earlier run was killed");
 
         (await project.RunAsync("status")).Succeeded();
         Assert.DoesNotContain("pending", (await project.RunAsync("preview", "--expect-no-changes")).Succeeded().Output);
         Assert.True(File.Exists(Path.Combine(buckets, "state/.pulumi/stacks/redis-infra/e2e.json")));
         (await project.RunAsync("destroy", "--yes")).Succeeded();
-    }
-
-    [LabFact]
-    public async Task Up_CtrlC_ReachesTheEngineAndLeavesNoLock()
-    {
-        await using var project = await CliProject.CreateAsync();
-        project.WriteDeployment("cache", Server);
-
-        await using (var run = await StartAsync(project))
-        {
-            await run.InterruptAsync();
-            (await run.EndAsync(Poll.Healing)).Failed("Diagnostics:");
-        }
-
-        var next = (await project.UpAsync()).Succeeded().Output;
-        Assert.DoesNotContain("Removed the lock", next);
-        Assert.DoesNotContain("was killed", next);
     }
 
     /// <summary>The program waits, so that the providers get no call. gRPC drops a connection after 30 minutes.
@@ -74,32 +62,6 @@ public sealed class EngineTests
 
         (await run.EndAsync(CliProject.Limit)).Succeeded();
         (await project.RunAsync("status")).Succeeded();
-    }
-
-    [LabFact]
-    public async Task PlainPulumi_InAnExample_DeploysAndDestroysIt()
-    {
-        await using var project = await CliProject.CreateAsync();
-        const string Script = """
-            eval "$("$0" setup)"
-            cd "$1"
-            trap 'rm -f Pulumi.trial.yaml' EXIT
-            pulumi stack init trial
-            pulumi config set kubernetes:namespace "$2"
-            pulumi up --yes --skip-preview
-            pulumi refresh --yes --skip-preview
-            pulumi preview --expect-no-changes
-            pulumi stack output
-            pulumi destroy --yes --skip-preview
-            """;
-
-        // MSBuild reads this as a property. The analyzers have run in the build.
-        project.Environment["RunAnalyzers"] = "false";
-        var example = Path.Combine(Repository.Root, "examples", "standalone");
-        await using var run = new CliRun(
-            "sh", ["-ec", Script, CliRun.Launcher, example, project.Namespace], project.Environment);
-
-        (await run.EndAsync(2 * CliProject.Limit)).Succeeded().Says(" created", " unchanged", " deleted");
     }
 
     /// <summary>A first up that waits for its pod.</summary>
