@@ -20,8 +20,8 @@ internal sealed record WriteTarget(string Name, string[] HashTags, Func<string?,
         RedisAsync(project, name, RedisPort, ["a"]);
 
     /// <summary>The first pool of twemproxy. It has more tags than shards, because the ring assigns them.</summary>
-    public static Task<WriteTarget> PoolAsync(CliProject project, string name) =>
-        RedisAsync(project, name, PoolPort, ["amber", "birch", "cedar", "dune", "elm", "fjord"]);
+    public static Task<WriteTarget> PoolAsync(CliProject project, string name, int port = PoolPort) =>
+        RedisAsync(project, name, port, ["amber", "birch", "cedar", "dune", "elm", "fjord"]);
 
     /// <summary>The master that a set's Sentinels name. These writers need no proxy on the master's node.</summary>
     public static async Task<WriteTarget> SentinelsAsync(CliProject project, string name)

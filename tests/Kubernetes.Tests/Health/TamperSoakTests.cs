@@ -13,39 +13,28 @@ namespace Kubernetes.Tests.Health;
 [Trait("Category", "Soak")]
 public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
 {
-    private const string Name = "q";
-    private const int ProxyPort = 22121;
-    private const string Small = $"{SmallDeployment.Small}, {SmallDeployment.Claims}";
-
     /// <summary>The findings with which an update doesn't begin.</summary>
     private static readonly string[] s_refusals = ["RI4908", "RI4921"];
 
-    /// <summary>Each of these keys is in another shard of a cluster.</summary>
-    private static readonly string[] s_keys = ["a", "b", "c"];
-
     [LabTheory(Timeout = 6 * 60 * 60 * 1000)]
-    [InlineData("standalone", "")]
-    [InlineData("sentinel", "replicasPerShard: 1")]
-    [InlineData("cluster", "replicasPerShard: 0")]
-    [InlineData("twemproxy", "")]
-    [InlineData("zookeeper", "")]
-    public async Task Up_AnyTamper_RepairsOrRefusesAndKeepsTheKeys(string topology, string more)
+    [InlineData("standalone")]
+    [InlineData("sentinel")]
+    [InlineData("cluster")]
+    [InlineData("twemproxy")]
+    [InlineData("zookeeper")]
+    public async Task Up_AnyTamper_RepairsOrRefusesAndKeepsTheKeys(string topology)
     {
-        Project.WriteDeployment(Name, topology switch
-        {
-            "twemproxy" => $"topology: twemproxy\npools: {{ main: {{ port: {ProxyPort}, shards: 2, {Small} }} }}",
-            "zookeeper" => $"topology: zookeeper\n{SmallDeployment.Claims}\nresources: {{ cpu: 10m, memory: 256Mi }}",
-            _ => $"{SmallDeployment.LinesOf(topology)}\n{more}",
-        });
+        var stack = new SmallStack(Project, topology);
+        stack.Declare();
         (await Project.UpAsync()).Succeeded();
-        await WriteKeysAsync(topology);
+        await stack.WriteKeysAsync();
 
         foreach (var (target, tamper, hasManifest) in ChooseCases())
         {
             output.WriteLine($"{tamper} {target}");
             await RunCaseAsync(target, tamper, Tampers.WhyNoFinding(tamper, target.Kind, hasManifest) is null);
             await Project.WaitUntilHealthyAsync();
-            await AssertKeysAsync(topology);
+            await stack.HasKeysAsync();
         }
     }
 
@@ -146,48 +135,4 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
     }
 
     private static string Cascade(bool keepsPods) => keepsPods ? "--cascade=orphan" : "--cascade=background";
-
-    private async Task WriteKeysAsync(string topology)
-    {
-        if (topology == "zookeeper")
-        {
-            await using var ensemble = new ZookeeperClient(await Project.AddressAsync(Name));
-            await ensemble.CreateAsync("/key", "kept");
-        }
-        else if (topology == "twemproxy")
-        {
-            await using var proxy = await Project.ConnectAsync(Name, ProxyPort);
-            await proxy.WriteAsync("key", 100, Poll.Healing);
-        }
-        else
-        {
-            // In a Sentinel set, only one of the servers is the master.
-            foreach (var pod in await Project.PodsAsync(CliProject.MemberLabels(Name)))
-            {
-                foreach (var key in s_keys)
-                    await Project.RedisAsync(pod.Name, $"-c SET {key} kept || :");
-            }
-        }
-    }
-
-    private async Task AssertKeysAsync(string topology)
-    {
-        if (topology == "zookeeper")
-        {
-            await using var ensemble = new ZookeeperClient(await Project.AddressAsync(Name));
-            Assert.Equal("kept", await ensemble.ReadAsync("/key"));
-        }
-        else if (topology == "twemproxy")
-        {
-            await using var proxy = await Project.ConnectAsync(Name, ProxyPort);
-            await proxy.HasAllAsync("key", 100);
-        }
-        else
-        {
-            foreach (var key in s_keys)
-                Assert.Contains("kept", await Project.RedisAsync(FirstPodOf(topology), $"-c GET {key}"));
-        }
-    }
-
-    private static string FirstPodOf(string topology) => topology == "cluster" ? $"{Name}-0-0" : $"{Name}-0";
 }

@@ -17,10 +17,12 @@ public sealed class OverviewTests : ProjectFixture
     private const string ClusterRules = "+cluster|nodes +cluster|slots +cluster|shards";
 
     [LabFact]
-    public async Task AllTopologies_LoseAPodAndAreChanged_LoseNoWrite()
+    public Task AllTopologies_LoseAPodAndAreChanged_LoseNoWrite() => RunAsync(settings: "");
+
+    internal async Task RunAsync(string settings)
     {
         await Project.CreateClaimAsync("backups");
-        Project.WriteDeployments(Stack(isGrown: false));
+        Project.WriteDeployments(Stack(settings, isGrown: false));
         (await Project.RunAsync("up", "--yes")).Succeeded();
 
         await using var applications =
@@ -42,7 +44,7 @@ public sealed class OverviewTests : ProjectFixture
         (await Project.RunAsync("backup", "run")).Succeeded();
 
         // The change, together with the restore of that backup into a new deployment.
-        Project.WriteDeployments($"{Stack(isGrown: true)}\n{RestoredServer}");
+        Project.WriteDeployments($"{Stack(settings, isGrown: true)}\n{RestoredServer}\n  {settings}");
         (await Project.UpAsync()).Succeeded();
         await ClientsGoOnAsync();
 
@@ -65,13 +67,15 @@ public sealed class OverviewTests : ProjectFixture
     /// <summary>
     /// twemproxy and ZooKeeper have no users. The lab's ZooKeeper has no Prometheus provider, and so no monitoring.
     /// </summary>
+    /// <param name="settings">A line that each Redis deployment has in addition.</param>
     /// <param name="isGrown">Whether each deployment has another shard, another replica or more memory.</param>
-    private static string Stack(bool isGrown) => $$"""
+    private static string Stack(string settings, bool isGrown) => $$"""
         orders:
           topology: cluster
           shards: {{(isGrown ? 4 : 3)}}
           tls: {}
           monitoring: {}
+          {{settings}}
           defaultUser: false
           users: [ { name: app, rules: "{{AppRules}} {{ClusterRules}}" } ]
           backups:
@@ -85,6 +89,7 @@ public sealed class OverviewTests : ProjectFixture
           replicasPerShard: {{(isGrown ? 2 : 1)}}
           tls: {}
           monitoring: {}
+          {{settings}}
           defaultUser: false
           users: [ { name: app, rules: "{{AppRules}}" } ]
           {{Resources}}
@@ -93,6 +98,7 @@ public sealed class OverviewTests : ProjectFixture
           topology: standalone
           tls: {}
           monitoring: {}
+          {{settings}}
           defaultUser: false
           users: [ { name: app, rules: "{{AppRules}}" } ]
           resources: { cpu: 20m, memory: {{(isGrown ? 160 : 128)}}Mi }
@@ -101,6 +107,7 @@ public sealed class OverviewTests : ProjectFixture
           topology: twemproxy
           tls: {}
           monitoring: {}
+          {{settings}}
           proxy: { {{Resources}} }
           pools:
             main:
