@@ -43,6 +43,8 @@ internal sealed class ClientApp : IAsyncDisposable
         })!;
     }
 
+    private string CaFile => Path.Combine(_folder, "ca.crt");
+
     /// <summary>Outside of the Kubernetes cluster: it only reaches node ports and load balancers.</summary>
     public static Task<ClientApp> OutsideAsync(CliProject project, string name, TimeSpan pause = default) =>
         StartAsync(new ClientApp(project, isOutside: true, pause), name);
@@ -73,9 +75,8 @@ internal sealed class ClientApp : IAsyncDisposable
             ?? await _project.OutputAsync("caCertificates", name.Split('/')[0]);
         if (authority is not null)
         {
-            var file = Path.Combine(_folder, "ca.crt");
-            await File.WriteAllTextAsync(file, authority);
-            command += $" {file}";
+            await File.WriteAllTextAsync(CaFile, authority);
+            command += $" {CaFile}";
         }
 
         if (certificate is not null)
@@ -88,12 +89,12 @@ internal sealed class ClientApp : IAsyncDisposable
         return await AskAsync(command);
     }
 
-    /// <summary>Uses an earlier connection string again.</summary>
-    public Task ReturnToAsync(string connectionString) => AskAsync($"connect {connectionString}");
-
-    /// <summary>Tries an earlier connection string, which must not work any more.</summary>
-    public async Task IsRefusedAsync(string connectionString) =>
-        Assert.NotNull((await SendAsync($"connect {connectionString}")).Problem);
+    /// <summary>Tries a connection string that must not work, although the application still trusts the CA.</summary>
+    public async Task IsRefusedAsync(string connectionString)
+    {
+        var command = File.Exists(CaFile) ? $"connect {connectionString} {CaFile}" : $"connect {connectionString}";
+        Assert.NotNull((await SendAsync(command)).Problem);
+    }
 
     public Task<Report> ReportAsync() => AskAsync("report");
 
