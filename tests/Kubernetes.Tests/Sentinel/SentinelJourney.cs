@@ -62,18 +62,20 @@ public sealed class SentinelJourney(Journey.State state) : Journey(state)
     [Step]
     public async Task Master_IsCutOff_IsReplacedAndReturnsAsAReplica()
     {
-        await using var application = await ClientApp.InsideAsync(Project, $"{Name}/sentinel", s_pauseOfWriters);
+        await using var application = await ClientApp.InsideAsync(Project, Name, s_pauseOfWriters);
+        await using var bySentinels = await ClientApp.InsideAsync(Project, $"{Name}/sentinel", s_pauseOfWriters);
         var master = await Set.MasterAsync();
 
         await using (await PodFaults.CutLinkAsync(await Project.UidAsync(master)))
         {
             await Set.AnotherMasterAsync(master);
             // This has no time limit: without a proxy, StackExchange.Redis is slow to give up a silent master.
-            await application.GoesOnAsync();
+            await HasItsKeysAsync(bySentinels, mayBeLost: NotReplicated);
         }
 
-        await RecoversAsync(application, mayBeLost: NotReplicated);
+        var longestWait = await RecoversAsync(application, mayBeLost: NotReplicated);
         Assert.NotEqual(master, await Set.MasterAsync());
+        TimeLimitException.ThrowIfOver(s_failover, longestWait, "a write");
     }
 
     [Step]
