@@ -1,3 +1,5 @@
+using Kubernetes.Tests.Preflight;
+
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>A deployment of each topology with its NetworkPolicies, in the near namespace of a network.</summary>
@@ -30,7 +32,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                   {{InPods}}
                   resources: {{Small}}
                   sentinelResources: {{Small}}
-                  proxy: { resources: {{Small}} }
+                  proxy: { replicas: 1, resources: {{Small}} }
                 alone:
                   topology: standalone
                   service: { type: NodePort }
@@ -41,7 +43,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                 pool:
                   topology: twemproxy
                   faultTolerance: none
-                  proxy: { resources: {{Small}} }
+                  proxy: { replicas: 1, resources: {{Small}} }
                   pools:
                     main: { shards: 1, {{InPods}}, resources: {{Small}} }
                     twin: { port: 22122, shards: 1, replicasPerShard: 1, {{InPods}}, resources: {{Small}} }
@@ -52,7 +54,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                   {{InPods}}
                   resources: { cpu: 10m, memory: 256Mi }
             """);
-        (await _project.RunAsync("up", "--yes", "--skip-preview")).Succeeded();
+        await RestrictedUser.DeployWithListedPermissionsAsync(_project, Network.Near);
     }
 
     public async Task DisposeAsync()

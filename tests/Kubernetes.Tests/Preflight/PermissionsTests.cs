@@ -72,4 +72,18 @@ public sealed class PermissionsTests : ProjectFixture
         Assert.DoesNotContain("pods/exec", finding, StringComparison.Ordinal);
         Assert.Equal(["ServiceAccount/few"], (await Project.ObjectsAsync()).Keys);
     }
+
+    /// <summary>NetworkPolicyTests does this for all topologies at once, where they share their permissions.</summary>
+    [LabTheory]
+    [Trait("Category", "Soak")]
+    [InlineData("topology: standalone")]
+    [InlineData("topology: cluster\nreplicasPerShard: 0")]
+    [InlineData("topology: sentinel")]
+    [InlineData("topology: twemproxy\npools: { main: { shards: 1 } }")]
+    [InlineData("topology: zookeeper\nservers: 1")]
+    public Task Up_UserWithTheListedRights_DeploysEachTopologyAlone(string lines)
+    {
+        Project.WriteDeployment("orders", lines);
+        return RestrictedUser.DeployWithListedPermissionsAsync(Project, Project.Place);
+    }
 }
