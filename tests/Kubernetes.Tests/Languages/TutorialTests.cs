@@ -20,8 +20,7 @@ public sealed partial class TutorialTests
         var folder = Directory.CreateTempSubdirectory("redisinfra-tutorial-");
         try
         {
-            // The analyzers have run in the build.
-            await RunAsync($"PLATFORMS= '{Repository.Root}/.ci/release' '{folder}/release' -p:RunAnalyzers=false", []);
+            await PrepareReleaseAsync(folder.CreateSubdirectory("release"));
             var outputs = (await RunAsync(Script(blocks, folder.FullName), Newcomer(folder.FullName))).Split(Mark);
 
             var lines =
@@ -38,6 +37,20 @@ public sealed partial class TutorialTests
             await Lab.TryKubectlAsync("delete", "namespace", "tutorial", "--ignore-not-found", "--wait=false");
             folder.Delete(recursive: true);
         }
+    }
+
+    /// <summary>Takes the packages of ReleaseTests if they were part of this run.</summary>
+    private static async Task PrepareReleaseAsync(DirectoryInfo release)
+    {
+        var built = Environment.GetEnvironmentVariable("REDISINFRA_TEST_PACKAGES");
+        if (Directory.Exists(built))
+        {
+            Directory.Move(built, $"{release}/packages");
+            return;
+        }
+
+        // The analyzers have run in the build.
+        await RunAsync($"PLATFORMS= '{Repository.Root}/.ci/release' '{release}' -p:RunAnalyzers=false", []);
     }
 
     /// <summary>It keeps this machine's package sources, and adds the release.</summary>

@@ -14,16 +14,31 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         if (!await _setup.PrepareAsync(plan, cancellationToken))
             return ExitCodes.Failed;
 
-        // Each suite keeps two cores busy. Side by side, they end no sooner, and their clients and builds time out.
-        var results = new List<SuiteResult>();
-        foreach (var suite in Suite.FastestFirst.Where(plan.Has))
-            results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
-
+        var results = await RunSuitesAsync(plan, cancellationToken);
         var report = new TestReport(results, ContinuousIntegration.IsActive);
         string[] lines = [.. report.Durations(), $"total: {Since(_startedAt)}", .. report.Conclusion()];
         foreach (var line in lines)
             console.WriteLine(line);
         return report.HasPassed ? ExitCodes.Done : ExitCodes.Failed;
+    }
+
+    /// <summary>Each suite keeps two cores busy. Side by side, they end no sooner, and clients time out.</summary>
+    private async Task<List<SuiteResult>> RunSuitesAsync(TestPlan plan, CancellationToken cancellationToken)
+    {
+        // ReleaseTests leaves its packages there for TutorialTests.
+        var shared = Directory.CreateTempSubdirectory("redisinfra-run-");
+        Environment.SetEnvironmentVariable("REDISINFRA_TEST_PACKAGES", $"{shared}/packages");
+        try
+        {
+            var results = new List<SuiteResult>();
+            foreach (var suite in Suite.FastestFirst.Where(plan.Has))
+                results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
+            return results;
+        }
+        finally
+        {
+            shared.Delete(recursive: true);
+        }
     }
 
     private async Task<SuiteResult> RunSuiteAsync(TestPlan plan, Suite suite, CancellationToken cancellationToken)
