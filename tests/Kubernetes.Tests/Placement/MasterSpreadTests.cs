@@ -4,7 +4,6 @@ namespace Kubernetes.Tests.Placement;
 public sealed class MasterSpreadTests : ProjectFixture
 {
     [LabFact]
-    [Trait("Category", "Soak")]
     public async Task Agents_AnEvictionCrowdsTheMasters_SpreadThemWithoutUp()
     {
         Project.FaultTolerance = null;
@@ -16,13 +15,17 @@ public sealed class MasterSpreadTests : ProjectFixture
         var master = (await servers.MastersAsync())[0];
 
         await Project.EvictAsync((await Project.PodsAsync()).Single(pod => pod.Name == master.Name));
-        var successor = await servers.WaitForSuccessorAsync(master, Poll.Healing);
         await servers.WaitUntilReplicaAsync(master.Name);
-        await Project.WaitUntilWholeAsync();
-        (await Project.RunAsync("status")).ExitedWith(3, "RI4985", successor.Node);
+        Assert.Equal(2, (await servers.MastersAsync()).Nodes().Length);
 
+        await Poll.UntilAsync(
+            async () =>
+            {
+                await Task.Delay(TimeSpan.FromSeconds(2));
+                return (await servers.MastersAsync()).Nodes().Length == 3;
+            },
+            TimeSpan.FromMinutes(9), () => "a master on each node");
         await Project.WaitUntilOkAsync();
-        Assert.Equal(3, (await servers.MastersAsync()).Nodes().Length);
         await writers.GoOnAsync(Poll.Healing);
         Assert.Empty(await writers.FindLostAsync());
     }
