@@ -48,7 +48,10 @@ public static class PodDiagnosis
     /// <summary>Whether a container has crashed so recently that the pod may only be ready between crashes.</summary>
     public static bool IsCrashing(V1Pod pod, DateTimeOffset now)
     {
-        var lastCrash = Statuses(pod).Max(status => status.LastState?.Terminated?.FinishedAt?.ToUniversalTime());
+        // "Unknown" is the reason for a container that has ended with a reboot of its node.
+        var crashes = Statuses(pod).Select(status => status.LastState?.Terminated)
+            .Where(end => end?.Reason != "Unknown");
+        var lastCrash = crashes.Max(crash => crash?.FinishedAt?.ToUniversalTime());
         return now.UtcDateTime - lastCrash < s_backOffMemory;
     }
 

@@ -267,6 +267,12 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         (await Project.UpAsync()).Succeeded().Says("RI5140").BlamesOnly(node.Name);
         var master = Assert.Single(await Set.MastersAsync());
         Assert.EndsWith("\n1", await Project.RedisAsync(master.Name, "CONFIG GET min-replicas-to-write"));
+
+        Project.Set("orders.resources.memory", "160Mi");
+        await using var preview = Project.Start("preview");
+
+        // A command that waits for the pods of the dead node needs two minutes or more.
+        (await preview.EndAsync(TimeSpan.FromSeconds(90))).Refused("RI5141").BlamesOnly(node.Name);
     }
 
     private async Task ReplaceAsync(Runbook page, LabNodeFaults node)

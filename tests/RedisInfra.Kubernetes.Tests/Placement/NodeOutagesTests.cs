@@ -194,6 +194,18 @@ public sealed class NodeOutagesTests
         Assert.False(PodDiagnosis.HasLostNode(pod));
     }
 
+    [Theory]
+    [InlineData("Error", true)]
+    [InlineData("Unknown", false)]
+    public void IsCrashing_ContainerHasJustEnded_UnlessItsNodeRebooted(string reason, bool isCrashing)
+    {
+        var now = DateTimeOffset.UnixEpoch;
+        var end = new V1ContainerState { Terminated = new() { Reason = reason, FinishedAt = now.UtcDateTime } };
+        var pod = new V1Pod { Status = new() { ContainerStatuses = [new() { LastState = end }] } };
+
+        Assert.Equal(isCrashing, PodDiagnosis.IsCrashing(pod, now));
+    }
+
     private static string Pod(string ready, string containersReady) => $$"""
         { "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "cache-0", "namespace": "prod" },
           "spec": { "nodeName": "node-b" },
