@@ -46,8 +46,7 @@ public sealed class NodeOutages
             return onNode.Where(pod => RecentFailure(@namespace, pod.Name()) is { IsConfirmed: false })
                 .Select(pod => Describe(pod, onNode.Key, Absence.NodeUnreachable));
         });
-        var unschedulable = pods.Where(pod => pod.Condition("PodScheduled") is { Status: "False" }).ToList();
-        var waiting = await FindPendingAsync(unschedulable, cancellationToken);
+        var waiting = await FindPendingAsync(pods, cancellationToken);
         return [.. onNodes.SelectMany(absent => absent), .. waiting];
     }
 
@@ -132,9 +131,11 @@ public sealed class NodeOutages
         }
     }
 
-    private async Task<IEnumerable<AbsentPod>> FindPendingAsync(
-        IReadOnlyList<V1Pod> unschedulable, CancellationToken cancellationToken)
+    /// <summary>Those of the pods that can't be scheduled until a node returns.</summary>
+    public async Task<IEnumerable<AbsentPod>> FindPendingAsync(
+        IEnumerable<V1Pod> pods, CancellationToken cancellationToken)
     {
+        var unschedulable = pods.Where(pod => pod.Condition("PodScheduled") is { Status: "False" }).ToList();
         if (unschedulable.Count == 0)
             return [];
 

@@ -13,6 +13,7 @@ using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -49,11 +50,11 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                 declared => GetAsync(declared.Kind, declared.Name, declared.Namespace, cancellationToken)));
 
         Pods = [.. All<V1Pod>().Where(pod => !pod.HasEnded())];
-        var observedPods = Pods.Select(ObservedModels.FromPod).ToImmutableArray();
+        var observedPods = await ObservePodsAsync(declaration, cancellationToken);
         var roster = new PodRoster(declaration, observedPods);
         var secrets = MountedSecrets(declaration, roster);
         var restores = declaration.Restores ?? [];
-        var nodes = roster.All.Select(pod => pod.Node).OfType<string>().Distinct().ToList();
+        var nodes = roster.All.Select(pod => pod.Node ?? pod.AwaitedNode).OfType<string>().Distinct().ToList();
         var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).Union(declaration.StoppedPvcs ?? []).ToList();
         if (pvcs.Count > 0)
             await ListAsync(Kinds.Pvc, cancellationToken);
@@ -119,6 +120,19 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
     /// <summary>An object that was read; null if it doesn't exist, or couldn't be read.</summary>
     public T? Find<T>(string name) where T : class, k8s.IKubernetesObject<V1ObjectMeta> =>
         _found.GetValueOrDefault((KubeModels.TypeOf<T>().Kind, name))?.As<T>();
+
+    private async Task<ImmutableArray<ObservedPod>> ObservePodsAsync(
+        Declaration declaration, CancellationToken cancellationToken)
+    {
+        var own = Pods.IntersectBy(declaration.Workloads.SelectMany(workload => workload.PodNames), pod => pod.Name());
+        IEnumerable<AbsentPod> pending = [];
+        await RequestAsync(
+            Kinds.Node, name: null, async deadline => pending = await client.Outages.FindPendingAsync(own, deadline),
+            cancellationToken);
+        var awaited = pending.ToDictionary(pod => pod.Name, pod => pod.Node);
+        var observed = Pods.Select(ObservedModels.FromPod);
+        return [.. observed.Select(pod => pod with { AwaitedNode = awaited.GetValueOrDefault(pod.Name) })];
+    }
 
     private static IEnumerable<string> KindsToList(Declaration declaration)
     {

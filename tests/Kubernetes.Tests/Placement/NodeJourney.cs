@@ -283,7 +283,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
 
         // These two commands are for a node that is back. The step with the lost zone shows such a return.
         (await page.RunAsync(Taint)).Succeeded();
-        (await page.RunAsync(Status)).Failed("RI4934");
+        (await page.RunAsync(Status)).Failed("RI4930").BlamesOnly(node.Name);
 
         (await page.RunAsync(Taint)).Succeeded();
         (await page.RunAsync("redisinfra replace-node")).Succeeded();

@@ -72,11 +72,15 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         return new Finding(HealthLevel.Unknown, message) { Subjects = [pod.Name] };
     }
 
-    private ObservedNode? NodeOf(ObservedPod pod) => observation.Nodes.FirstOrDefault(node => node.Name == pod.Node);
+    private ObservedNode? NodeOf(ObservedPod pod) =>
+        observation.Nodes.FirstOrDefault(node => node.Name == (pod.Node ?? pod.AwaitedNode));
 
     /// <summary>The zone shows whether several dead nodes have a common cause.</summary>
-    private string DescribeNodeOf(ObservedPod pod) =>
-        NodeOf(pod)?.Zone is { Length: > 0 } zone ? $"node {pod.Node} (zone {zone})" : $"node {pod.Node}";
+    private string DescribeNodeOf(ObservedPod pod)
+    {
+        var node = $"node {pod.Node ?? pod.AwaitedNode}";
+        return NodeOf(pod)?.Zone is { Length: > 0 } zone ? $"{node} (zone {zone})" : node;
+    }
 
     private Finding? CertificateInvalid(ObservedPod pod)
     {
