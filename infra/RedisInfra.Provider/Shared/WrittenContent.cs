@@ -38,7 +38,10 @@ internal static class WrittenContent
         }
         else if ((kind == Kinds.Service || Kinds.IsOptional(kind)) && copy["spec"] is JsonObject spec)
         {
-            RecordSpec(copy, spec);
+            // Nobody can edit a cluster IP, but a Service that is restored from a backup gets another one.
+            var editable = spec.DeepClone().AsObject();
+            editable.Remove("clusterIP");
+            RecordSpec(copy, editable);
         }
 
         return copy;

@@ -161,12 +161,7 @@ public partial class OperationsJourney(Journey.State state) : Journey(state)
         await Project.ReplacePodsAsync(s_members);
 
         await Stack.HasKeysAsync();
-
-        // An update may have recorded the old IPs, and then the Services count as changed until the next one.
-        var status = new CliResult(1, "");
-        await Poll.UntilAsync(
-            async () => (status = await Project.RunAsync("status")).HasNoProblemExcept("RI4906 Service"), Poll.Healing,
-            () => status.Output);
+        await Project.WaitUntilHealthyAsync();
         foreach (var member in s_members)
         {
             var view = await Project.RedisAsync(member, "CLUSTER NODES");
