@@ -5,6 +5,7 @@
 set -eu
 . "$(dirname "$0")/common.sh"
 name=$1
+cd / # the folder in which the lab was started may be gone
 
 # These versions have the minor numbers of the default images: a test checks that.
 REDIS_VERSION=8.8
