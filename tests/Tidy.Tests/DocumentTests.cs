@@ -20,11 +20,11 @@ public class DocumentTests
     [Fact]
     public void Test_NamedInADocument_Exists()
     {
-        // The parts of a partial class are in files such as ScaleTests.DeadNode.cs.
+        // The parts of a partial class are in files such as NodeJourney.Stack.cs.
         var tests = SourceTree.CSharp.In("tests")
             .ToLookup(f => Path.GetFileName(f.Path).Split('.')[0], f => f.Text);
         Findings.None(
-            from named in Named(@"`(\w+Tests\.\w+\*?)`")
+            from named in Named(@"`(\w+(?:Tests|Journey)\.\w+\*?)`")
             let parts = named.Name.Split('.')
             let method = parts[1].EndsWith('*') ? $" {Regex.Escape(parts[1][..^1])}" : $@" {Regex.Escape(parts[1])}\("
             where !tests[parts[0]].Any(text => Regex.IsMatch(text, method))
