@@ -104,7 +104,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     {
         var consent = DeclaredChange.From(bag)?.Consent;
         var isAlwaysAllowed = Consent.Words(consent?.Allowed ?? "").Contains(Consent.Always);
-        var pods = isAlwaysAllowed ? [Consent.Always] : bag.Read<string[]>(RestartsName) ?? [];
+        var restarts = bag.Read<string[]>(RestartsName) ?? [];
+        var pods = isAlwaysAllowed ? [.. restarts, Consent.Always] : restarts;
         var allowsEmptyRestart = consent?.AllowsLoss(DataErrors.RestartLosesKeys) ?? false;
         return [("allowsLoss", new(allowsEmptyRestart)), ("checkedPods", PropertyValues.Texts(pods))];
     }

@@ -14,6 +14,7 @@ internal sealed record RolloutObservation(
     Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods, DateTimeOffset Now)
 {
     private readonly Dictionary<string, string> _digests = Inputs.Digests;
+    private readonly string[] _checkedPods = Inputs.CheckedPods;
     private readonly DeclaredPod? _template = DeclaredPod.From(Inputs.Bag);
 
     /// <summary>The declared StatefulSets that exist, in their order.</summary>
@@ -44,10 +45,11 @@ internal sealed record RolloutObservation(
 
     /// <summary>
     /// The pods that have another template than their StatefulSet, in the order of their workloads. A pod that hasn't
-    /// taken on an edit by hand is left out, because the DataCheck hasn't checked its restart.
+    /// taken on an edit by hand is left out, unless the DataCheck has checked its restart: a field that a
+    /// transformation removes looks like such an edit.
     /// </summary>
-    public ImmutableArray<RolloutPod> Outdated =>
-        Find((pod, set) => StuckPods.IsOutdated(pod, set) && RestartsOnRevert(pod, set) is not false);
+    public ImmutableArray<RolloutPod> Outdated => Find((pod, set) => StuckPods.IsOutdated(pod, set)
+        && (_checkedPods.Contains(pod.Uid()) || RestartsOnRevert(pod, set) is not false));
 
     /// <summary>The pods that are outdated, or will be when an edit by hand is reverted.</summary>
     public ImmutableArray<RolloutPod> Drifted =>

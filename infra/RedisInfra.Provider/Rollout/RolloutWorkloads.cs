@@ -21,8 +21,10 @@ internal static class RolloutWorkloads
         /// <summary>Whether the user has accepted that the restarts lose keys.</summary>
         public bool AllowsLoss => inputs.Find<bool>(nameof(Args.AllowsLoss));
 
-        /// <summary>Whether the data check has judged the restart of the pod with this UID.</summary>
-        public bool IsChecked(string uid) =>
-            (inputs.Find<string[]>(nameof(Args.CheckedPods)) ?? []).Intersect([uid, Consent.Always]).Any();
+        /// <summary>The UIDs of the pods whose restart the data check has foreseen.</summary>
+        public string[] CheckedPods => inputs.Find<string[]>(nameof(Args.CheckedPods)) ?? [];
+
+        /// <summary>Whether a consent applies to the pod with this UID.</summary>
+        public bool IsChecked(string uid) => inputs.CheckedPods.Intersect([uid, Consent.Always]).Any();
     }
 }

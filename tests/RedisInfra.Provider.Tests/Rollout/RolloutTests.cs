@@ -7,6 +7,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
@@ -219,6 +220,24 @@ public sealed partial class RolloutTests
         await UpdateAsync();
 
         Assert.False((await DiffAsync()).Changes);
+    }
+
+    [Fact]
+    public async Task Update_DeclaredFieldIsMissingInTheTemplate_OnlyRestartsCheckedPods()
+    {
+        PutAppliedDigest("cache-1", "2");
+        _cluster.Objects["StatefulSet prod/cache-1"]["metadata"]!["managedFields"] = JsonNode.Parse("""
+            [{ "fieldsV1": { "f:metadata": { "f:annotations": { "f:redisinfra.io/template": {} } } } }]
+            """);
+        _cluster.Objects["StatefulSet prod/cache-1"]["spec"]!["updateStrategy"] =
+            new JsonObject { ["type"] = "OnDelete" };
+        var template = new JsonObject { ["spec"] = _cluster.Pod("cache-1-1")["spec"]!.DeepClone() };
+        var uid = (string)_cluster.Pod("cache-1-1")["metadata"]!["uid"]!;
+
+        await UpdateAsync(inputs: Inputs("2")
+            .Add("template", InputValues.Write(template)).Add("checkedPods", PropertyValues.Texts([uid])));
+
+        Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1"], _restarted);
     }
 
     private string Answer(string pod)
