@@ -51,6 +51,14 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         }
     }
 
+    /// <exception cref="DiagnosticException">A pod that isn't given up may have the last copy of its data.</exception>
+    public static void RequireConsent(IEnumerable<ReplacedPod> steps, string[] givenUp)
+    {
+        var unaccepted = steps.Where(step => step.MayBeLastCopy).Select(step => step.Pod.Name).Except(givenUp).ToList();
+        if (unaccepted.Count > 0)
+            throw new DiagnosticException([.. unaccepted.Select(LastCopy)]);
+    }
+
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var records = await StateReader.ReadAsync(
@@ -102,9 +110,7 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         foreach (var line in DescribePlan(node, steps))
             console.WriteLine(line);
 
-        var unaccepted = steps.Where(step => step.MayBeLastCopy).Select(step => step.Pod.Name).Except(givenUp).ToList();
-        if (unaccepted.Count > 0)
-            throw new DiagnosticException([.. unaccepted.Select(LastCopy)]);
+        RequireConsent(steps, givenUp);
         foreach (var plan in shown)
             await approval.RequireOffAsync(plan.Census, [node], cancellationToken);
         await approval.RequireYesAsync($"node {node}", "Replace these pods?", cancellationToken);

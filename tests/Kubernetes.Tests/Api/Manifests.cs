@@ -24,7 +24,7 @@ internal static class Manifests
             """);
     }
 
-    /// <summary>A pod like that of the StatefulSet.</summary>
+    /// <summary>A single pod with the StatefulSet's pod spec.</summary>
     public static JsonObject Pod(string name) => new()
     {
         ["apiVersion"] = "v1",

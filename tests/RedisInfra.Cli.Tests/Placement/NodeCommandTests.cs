@@ -49,6 +49,23 @@ public class NodeCommandTests
     }
 
     [Fact]
+    public void RequireConsent_OneOfTwoLastCopiesIsGivenUp_RefusesTheOther()
+    {
+        var labels = new Dictionary<string, string>();
+        ReplacedPod[] steps =
+        [
+            new(new("proxy-0", "1", labels), []),
+            new(new("cache-0", "2", labels) { Container = "redis" }, ["data-cache-0"]),
+            new(new("cache-1", "3", labels) { Container = "redis" }, ["data-cache-1"]),
+        ];
+
+        var refusal = Assert.Throws<DiagnosticException>(() => ReplaceNodeCommand.RequireConsent(steps, ["cache-0"]));
+
+        Assert.StartsWith("RI5161 cache-1", $"{Assert.Single(refusal.Diagnostics)}");
+        ReplaceNodeCommand.RequireConsent(steps, ["cache-0", "cache-1"]);
+    }
+
+    [Fact]
     public async Task RequireOff_YesAlone_ConfirmsNoMachine()
     {
         var census = new NodeCensus(new Dictionary<string, NodeState>(), new Dictionary<string, VolumeReach>());
