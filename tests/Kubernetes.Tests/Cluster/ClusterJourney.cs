@@ -63,6 +63,9 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         var maxMemory = await ReadSettingAsync(edited, "maxmemory");
         await Project.RedisAsync(edited, "ACL SETUSER intruder on nopass +@all");
         await Project.RedisAsync(edited, "CONFIG SET timeout 77 maxmemory 100mb");
+        // Only a master that has imported a slot raises its epoch, so that its claim wins.
+        var owner = await Project.RedisAsync((await Cluster.ShardAsync(0)).Master, "CLUSTER MYID");
+        await Project.RedisAsync(edited, $"CLUSTER SETSLOT 0 IMPORTING {owner}");
         foreach (var master in (await Cluster.MastersAsync()).Prepend(edited).Distinct())
             await Project.RedisAsync(master, $"CLUSTER SETSLOT 0 NODE {id}");
         await Project.RedisAsync(stray, $"CLUSTER REPLICATE {id}");
