@@ -67,7 +67,7 @@ internal sealed record PodCredentials(
     {
         var tls = content.Tls;
         var seed = SystemSeed.Create(scope, scope.Args.SystemUsersRevision);
-        var name = scope.Namespace.Apply(_ => $"{scope.Name}-access");
+        var name = scope.Namespace.Apply(_ => $"{scope.Name}-{PodLayout.Access}");
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Pods;
+
 namespace RedisInfra.Components;
 
 /// <summary>
@@ -20,7 +22,7 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
     /// change users nor stop a server. No pod has its password.
     /// </summary>
     public static SystemUser Provider { get; } = new(
-        "provider",
+        PodLayout.ProviderPassword,
         "resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function"
         + " +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex"
         + " +dump +restore +restore-asking +migrate +del +unlink +flushall",

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
@@ -102,7 +103,7 @@ internal sealed class DeployedComponent
         .. Topologies.Select(topology => ReadLogin(topology) with
         {
             GrownCluster = FindGrownCluster(topology),
-            PasswordSecret = IsZookeeper ? null : $"{Name}-access",
+            PasswordSecret = IsZookeeper ? null : $"{Name}-{PodLayout.Access}",
         }),
     ];
 

@@ -26,8 +26,6 @@ namespace RedisInfra.Provider.Health;
 /// <param name="objects">The reader that has read the pods and their Secrets.</param>
 internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader objects, TimeProvider time)
 {
-    private const string PasswordKey = "provider";
-
     /// <summary>The limit for opening a tunnel, and for an answer. A server that works answers at once.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
@@ -86,7 +84,11 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
 
         var access = topology.Access with { ConnectTimeout = s_connectTimeout, CommandTimeout = Timeout };
         if (access.Password is null && topology.PasswordSecret is { } secret)
-            access = access with { Password = objects.Find<V1Secret>(secret)?.Strings().Find(PasswordKey) };
+        {
+            var password = objects.Find<V1Secret>(secret)?.Strings().Find(PodLayout.ProviderPassword);
+            access = access with { Password = password };
+        }
+
         return topology.Spec switch
         {
             ClusterSpec cluster => ReadClusterAsync(cluster, topology.GrownCluster, secure, access, cancellationToken),
