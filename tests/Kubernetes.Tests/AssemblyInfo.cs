@@ -1,2 +1,2 @@
-// Lab tests wait for pods more than they compute, so three classes side by side keep two cores busy.
-[assembly: CollectionBehavior(MaxParallelThreads = 3)]
+// Two classes side by side keep two cores busy. The pods and writers of a third class would only slow the others down.
+[assembly: CollectionBehavior(MaxParallelThreads = 2)]

@@ -22,7 +22,7 @@ internal static class ClusterKeys
     /// <summary>Starts a light workload, and waits until it has written each of its keys.</summary>
     public static async Task<Workload> StartWritingAsync(this LiveCluster cluster)
     {
-        var workload = await Workload.StartAsync(cluster, keys: 50, TimeSpan.FromMilliseconds(20));
+        var workload = await Workload.StartAsync(cluster, keys: 50, TimeSpan.FromMilliseconds(50));
         await workload.HasAllKeysAsync(Poll.Healing);
         return workload;
     }

@@ -3,8 +3,8 @@ namespace Kubernetes.Tests.Harness;
 /// <summary>An application for each of several deployments. All write at the same time.</summary>
 internal sealed class Applications : IAsyncDisposable
 {
-    /// <summary>About 400 writes a second for each application, which leaves most of the CPU to the pods.</summary>
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(20);
+    /// <summary>160 writes a second for each application. With 400, the writes took a third of two cores.</summary>
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
     private readonly Dictionary<string, ClientApp> _byConnection = [];
 
     public ClientApp this[string connection] => _byConnection[connection];

@@ -9,7 +9,10 @@ namespace Kubernetes.Tests.Harness;
 /// </summary>
 internal sealed class ClientApp : IAsyncDisposable
 {
-    private const string Keys = "200";
+    private const string Keys = "50";
+
+    /// <summary>With this many writes, each of the eight writers comes back to all its keys.</summary>
+    private const int ManyWrites = 500;
 
     /// <summary>The names that pods resolve, and only they. $1 is the namespace.</summary>
     private const string InsideScript = """
@@ -104,7 +107,7 @@ internal sealed class ClientApp : IAsyncDisposable
         var report = await ReportAsync();
         var writes = report.Writes;
         await Poll.UntilAsync(
-            async () => (report = await ReportAsync()).Writes > writes + 2000, Poll.Healing,
+            async () => (report = await ReportAsync()).Writes > writes + ManyWrites, Poll.Healing,
             () => $"more writes to {_name} than {report}");
     }
 

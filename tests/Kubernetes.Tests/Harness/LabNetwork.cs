@@ -40,12 +40,7 @@ public sealed class LabNetwork : IAsyncLifetime
         await Task.WhenAll(Near.DisposeAsync(), Far.DisposeAsync());
     }
 
-    /// <summary>
-    /// Waits until exactly these connections to the server work, for example "client:6379 far-client:6380".
-    /// </summary>
-    public Task OnlyConnectsAsync(string expected) => OnlyConnectsAsync(expected, _server, "6379 6380");
-
-    /// <summary>Does the same for any address and its ports.</summary>
+    /// <summary>Waits until exactly these connections work, for example "client:6379 far-client:6380".</summary>
     public async Task OnlyConnectsAsync(string expected, string address, string ports)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
@@ -87,7 +82,7 @@ public sealed class LabNetwork : IAsyncLifetime
              "metadata":{"name":"{{{pod}}}","namespace":"{{{ns.Name}}}","labels":{"role":"{{{role}}}"}},
              "spec":{"terminationGracePeriodSeconds":0,"containers":[{
               "name":"redis","image":"{{{Lab.OldRedisImage}}}","imagePullPolicy":"IfNotPresent",
-              "command":["sh","-c","redis-server --protected-mode no --port 6380 & redis-server --protected-mode no"],
+              "command":["redis-server","--protected-mode","no"],
               "ports":[{"name":"redis","containerPort":6379,"protocol":"TCP"}]}]}}
             """),
             null, default);

@@ -11,20 +11,19 @@ namespace Kubernetes.Tests.Harness;
 internal sealed class ProxyWorkload : IAsyncDisposable
 {
     private const int Writers = 4;
-    private const int FewKeys = 200;
-    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
+    private const int KeysEach = 80;
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(25);
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<string, string[]> _possible = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<string> _wrong = new();
-    private readonly Func<Task<IWorkloadClient>> _connect;
-    private readonly int _keysEach;
+    private readonly Func<Task<ProxyClient>> _connect;
     private readonly Task _writing;
     private long _longestTicks;
     private int _acknowledged;
 
-    private ProxyWorkload(Func<Task<IWorkloadClient>> connect, int keysEach)
+    private ProxyWorkload(Func<Task<ProxyClient>> connect)
     {
-        (_connect, _keysEach) = (connect, keysEach);
+        _connect = connect;
         _writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(writer => Task.Run(() => WriteAsync(writer))));
     }
 
@@ -33,15 +32,11 @@ internal sealed class ProxyWorkload : IAsyncDisposable
     /// <summary>The longest time from a write's first attempt to its acknowledgement since the last call.</summary>
     public TimeSpan TakeLongest() => TimeSpan.FromTicks(Interlocked.Exchange(ref _longestTicks, 0));
 
-    public static ProxyWorkload Start(Func<Task<ProxyClient>> connect) =>
-        new(async () => await connect(), FewKeys);
-
-    /// <summary>No key is written twice, so that each lost write is found at the end.</summary>
-    public static ProxyWorkload StartNumbered(Func<Task<IWorkloadClient>> connect) => new(connect, int.MaxValue);
+    public static ProxyWorkload Start(Func<Task<ProxyClient>> connect) => new(connect);
 
     public Task GoesOnAsync(TimeSpan limit)
     {
-        var floor = Acknowledged + (2 * Writers * FewKeys);
+        var floor = Acknowledged + (2 * Writers * KeysEach);
         return Poll.UntilAsync(
             () => Task.FromResult(Acknowledged >= floor), limit,
             () => $"{floor} acknowledged writes; {Acknowledged}");
@@ -78,7 +73,7 @@ internal sealed class ProxyWorkload : IAsyncDisposable
         await using var client = await _connect();
         for (var number = 0; !_stopping.IsCancellationRequested; number++)
         {
-            var key = string.Create(CultureInfo.InvariantCulture, $"w{writer}:{number % _keysEach}");
+            var key = string.Create(CultureInfo.InvariantCulture, $"w{writer}:{number % KeysEach}");
             var value = string.Create(CultureInfo.InvariantCulture, $"{number}");
             var before = _possible.GetValueOrDefault(key, [""]);
             var start = Stopwatch.GetTimestamp();

@@ -14,9 +14,12 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
 
     /// <summary>
     /// The output is read, so it must be English. Tests start hundreds of .NET processes, and these compile their code
-    /// faster if the runtime doesn't map each page of it twice.
+    /// faster if the runtime doesn't map each page of it twice. Threads that spin for work take CPU time from servers.
     /// </summary>
-    private static readonly string[] s_variables = ["DOTNET_CLI_UI_LANGUAGE=en", "DOTNET_EnableWriteXorExecute=0"];
+    private static readonly string[] s_variables =
+    [
+        "DOTNET_CLI_UI_LANGUAGE=en", "DOTNET_EnableWriteXorExecute=0", "DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0",
+    ];
 
     /// <summary>A filter for just these tests.</summary>
     public static string FilterFor(IEnumerable<TestResult> tests) =>
