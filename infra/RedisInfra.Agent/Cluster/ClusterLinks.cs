@@ -111,6 +111,8 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
         var host = files.Cluster.Names.HostOf(lost);
         if ((await peers.QueryAsync(host, s_answerTimeout))?.Nodes is not { } answer)
             return;
+        if (RejoinPlanner.AreLinked(lost, known, answer))
+            return;
         if (RejoinPlanner.AddressOf(lost, known, answer) is { } ip)
             await server.SendAsync("CLUSTER", "MEET", ip, $"{PodLayout.ServerPort}", Announcement.Bus);
         else if (answer.Self?.Id == lost.Id)

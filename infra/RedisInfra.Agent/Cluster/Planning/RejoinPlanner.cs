@@ -35,6 +35,18 @@ public static class RejoinPlanner
     }
 
     /// <summary>
+    /// Whether two members have a link, and know each other's current addresses. CLUSTER MEET would then only replace
+    /// that link, and a request for votes in the 100 ms without a link is never repeated.
+    /// </summary>
+    public static bool AreLinked(NodeRecord peer, NodeTable known, NodeTable answer)
+    {
+        return peer is { IsConnected: true, IsFailing: false } && Knows(known, answer) && Knows(answer, known);
+
+        static bool Knows(NodeTable table, NodeTable other) => other.Self is { } self
+            && table.Find(self.Id) is { } line && (line.Ip, line.BusPort) == (self.Ip, self.BusPort);
+    }
+
+    /// <summary>
     /// The id for CLUSTER REPLICATE if a replica still connects to an old address of its master; otherwise null.
     /// </summary>
     /// <param name="known">What the member knows.</param>

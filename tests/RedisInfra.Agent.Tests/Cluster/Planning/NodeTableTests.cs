@@ -49,4 +49,18 @@ public sealed class NodeTableTests
 
         Assert.Equal(isLost, RejoinPlanner.Lost(table, sinceMilliseconds: 1000).Any());
     }
+
+    [Theory]
+    [InlineData("10.0.0.2:6379@16379 master", "10.0.0.1:6379@16380", true)]
+    [InlineData("10.0.0.2:6379@16379 master", "10.0.0.1:6379@16379", false)]
+    [InlineData("10.0.0.9:6379@16379 master", "10.0.0.1:6379@16380", false)]
+    [InlineData("10.0.0.2:6379@16379 master,fail?", "10.0.0.1:6379@16380", false)]
+    public void AreLinked_OnlyIfBothKnowTheCurrentAddresses(string peer, string selfAtPeer, bool areLinked)
+    {
+        const string Rest = "- 0 0 1 connected\n";
+        var known = NodeTable.Parse($"{A} 10.0.0.1:6379@16380 myself,master {Rest}{B} {peer} {Rest}");
+        var answer = NodeTable.Parse($"{B} 10.0.0.2:6379@16379 myself,master {Rest}{A} {selfAtPeer} master {Rest}");
+
+        Assert.Equal(areLinked, RejoinPlanner.AreLinked(known.Lines[1], known, answer));
+    }
 }
