@@ -254,19 +254,22 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
         await HoldTakeOverAsync(cluster, true);
-        Task? hanging = null;
+
+        // Several sources may be paused at the same moment, but the destination must only hang once.
+        var hanging = new Lazy<Task>(HangAsync);
         nodes.Before = batch => isLengthened || !batch.Any(IsStart) ? Task.CompletedTask
             : cluster.SendAsync(batch[0].Member, "CONFIG", "SET", Pause, "500");
         nodes.After = (batch, replies) =>
         {
             if (replies.Any(reply => States(reply).Contains("failover-granted")))
-                LazyInitializer.EnsureInitialized(ref hanging, HangAsync);
+                _ = hanging.Value;
             return Task.FromResult(replies);
         };
 
         var failure = await Record.ExceptionAsync(() => cluster.MoveAsync(cluster.Some, nodes: nodes));
 
-        await hanging!;
+        Assert.True(hanging.IsValueCreated, $"{failure}");
+        await hanging.Value;
         Assert.Equal("500", (await cluster.SendAsync(cluster.Master(0), "CONFIG", "GET", Pause)).Items[1].Text);
         var jobs = new List<SlotTaskState>();
         var dialect = SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots);
