@@ -131,7 +131,7 @@ public sealed class NodeOutages
         }
     }
 
-    /// <summary>Those of the pods that can't be scheduled until a node returns.</summary>
+    /// <summary>Finds the pods that can't be scheduled until a node returns.</summary>
     public async Task<IEnumerable<AbsentPod>> FindPendingAsync(
         IEnumerable<V1Pod> pods, CancellationToken cancellationToken)
     {

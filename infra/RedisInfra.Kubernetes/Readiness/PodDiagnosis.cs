@@ -48,11 +48,12 @@ public static class PodDiagnosis
     /// <summary>Whether a container has crashed so recently that the pod may only be ready between crashes.</summary>
     public static bool IsCrashing(V1Pod pod, DateTimeOffset now)
     {
-        // "Unknown" is the reason for a container that has ended with a reboot of its node.
-        var crashes = Statuses(pod).Select(status => status.LastState?.Terminated)
-            .Where(end => end?.Reason != "Unknown");
-        var lastCrash = crashes.Max(crash => crash?.FinishedAt?.ToUniversalTime());
-        return now.UtcDateTime - lastCrash < s_backOffMemory;
+        var lastEnd = Statuses(pod).Max(status => status.LastState?.Terminated?.FinishedAt?.ToUniversalTime());
+
+        // After a reboot of its node, the pod gets a new sandbox. The exit codes can't tell a reboot from a crash.
+        var sandboxCreatedAt = pod.Condition("PodReadyToStartContainers")?.LastTransitionTime?.ToUniversalTime();
+        var endedWithNode = lastEnd < sandboxCreatedAt;
+        return now.UtcDateTime - lastEnd < s_backOffMemory && !endedWithNode;
     }
 
     public static bool IsRunning(V1Pod pod, string container) =>

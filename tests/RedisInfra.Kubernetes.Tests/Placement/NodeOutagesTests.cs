@@ -195,15 +195,17 @@ public sealed class NodeOutagesTests
     }
 
     [Theory]
-    [InlineData("Error", true)]
-    [InlineData("Unknown", false)]
-    public void IsCrashing_ContainerHasJustEnded_UnlessItsNodeRebooted(string reason, bool isCrashing)
+    [InlineData(-5, true)]
+    [InlineData(5, false)]
+    public void IsCrashing_ContainerHasJustEnded_UnlessItsNodeRebooted(int sandboxAfterSeconds, bool isCrashing)
     {
         var now = DateTimeOffset.UnixEpoch;
-        var end = new V1ContainerState { Terminated = new() { Reason = reason, FinishedAt = now.UtcDateTime } };
+        var end = new V1ContainerState { Terminated = new() { FinishedAt = now.UtcDateTime } };
         var pod = new V1Pod { Status = new() { ContainerStatuses = [new() { LastState = end }] } };
+        var sandboxAt = now.UtcDateTime.AddSeconds(sandboxAfterSeconds);
+        pod.Status.Conditions = [new() { Type = "PodReadyToStartContainers", LastTransitionTime = sandboxAt }];
 
-        Assert.Equal(isCrashing, PodDiagnosis.IsCrashing(pod, now));
+        Assert.Equal(isCrashing, PodDiagnosis.IsCrashing(pod, now.AddMinutes(1)));
     }
 
     private static string Pod(string ready, string containersReady) => $$"""
