@@ -1,6 +1,8 @@
 namespace Kubernetes.Tests.Security;
 
 /// <summary>Who can connect to the pods of each topology, and that these find one another.</summary>
+/// <remarks>Beside another stack of all topologies, the small servers get too little CPU to answer in time.</remarks>
+[Collection(WholeLabCollection.Name)]
 public sealed class NetworkPolicyTests(ProtectedDeployments deployments) : IClassFixture<ProtectedDeployments>
 {
     private LabNetwork Network => deployments.Network;
