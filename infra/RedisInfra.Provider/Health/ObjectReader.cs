@@ -54,7 +54,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
         var roster = new PodRoster(declaration, observedPods);
         var secrets = MountedSecrets(declaration, roster);
         var restores = declaration.Restores ?? [];
-        var nodes = roster.All.Select(pod => pod.Node ?? pod.AwaitedNode).OfType<string>().Distinct().ToList();
+        var nodes = roster.All.Select(pod => pod.NeededNode).OfType<string>().Distinct().ToList();
         var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).Union(declaration.StoppedPvcs ?? []).ToList();
         if (pvcs.Count > 0)
             await ListAsync(Kinds.Pvc, cancellationToken);

@@ -19,6 +19,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The name of the node without which the pod can't be scheduled; null if there is none.</summary>
     public string? AwaitedNode { get; init; }
 
+    /// <summary>The name of the node that the pod runs on or waits for; null if there is none.</summary>
+    public string? NeededNode => Node ?? AwaitedNode;
+
     /// <summary>When Kubernetes created the pod; null if that isn't known.</summary>
     public DateTimeOffset? CreatedAt { get; init; }
 

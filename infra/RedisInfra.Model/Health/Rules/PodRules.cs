@@ -73,12 +73,12 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     }
 
     private ObservedNode? NodeOf(ObservedPod pod) =>
-        observation.Nodes.FirstOrDefault(node => node.Name == (pod.Node ?? pod.AwaitedNode));
+        observation.Nodes.FirstOrDefault(node => node.Name == pod.NeededNode);
 
     /// <summary>The zone shows whether several dead nodes have a common cause.</summary>
     private string DescribeNodeOf(ObservedPod pod)
     {
-        var node = $"node {pod.Node ?? pod.AwaitedNode}";
+        var node = $"node {pod.NeededNode}";
         return NodeOf(pod)?.Zone is { Length: > 0 } zone ? $"{node} (zone {zone})" : node;
     }
 
