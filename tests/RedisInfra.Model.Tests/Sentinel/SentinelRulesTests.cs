@@ -33,6 +33,44 @@ public class SentinelRulesTests
         Assert.Contains("RI3503", Codes(SwitchoverRules.Refusals(split)));
     }
 
+    [Theory]
+    [InlineData(2, 3, "The Sentinels have the quorums 2 and 3.")]
+    [InlineData(4, 4, "The quorum is 4, and the set has only 3 Sentinels.")]
+    public void Check_QuorumsDifferOrAreTooHigh_SaysSo(int first, int others, string text)
+    {
+        var sentinels = Set().Sentinels.Select((sentinel, i) => sentinel with { Quorum = i == 0 ? first : others });
+        var set = Set() with { Sentinels = [.. sentinels] };
+
+        var finding = Assert.Single(SentinelHealth.Check(set));
+
+        Assert.Equal(("RI3505", text), (finding.Code, finding.Text));
+    }
+
+    [Fact]
+    public void Check_TwoSentinels_AreTooFew()
+    {
+        var set = Set() with { Sentinels = [Sentinel(0), Sentinel(1)] };
+
+        Assert.Contains("RI3506", Codes(SentinelHealth.Check(set)));
+    }
+
+    [Fact]
+    public void Check_ASentinelCannotReachItsQuorum_SaysSo()
+    {
+        var cutOff = Sentinel(0) with { QuorumProblem = "NOQUORUM" };
+        var set = Set() with { Sentinels = [cutOff, Sentinel(1), Sentinel(2)] };
+
+        Assert.Equal(["RI3511"], Codes(SentinelHealth.Check(set)));
+    }
+
+    [Fact]
+    public void Check_AReplicaHasNoLink_SaysSo()
+    {
+        var set = Set() with { Servers = [s_servers[0], s_servers[1] with { IsLinkUp = false }, s_servers[2]] };
+
+        Assert.Equal(["RI3510"], Codes(SentinelHealth.Check(set)));
+    }
+
     [Fact]
     public void Handover_AReplicaThatSentinelMayChooseIsNotSeen_IsRefused()
     {

@@ -1,0 +1,64 @@
+using RedisInfra.Contract.Pods;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+
+namespace RedisInfra.Model.Tests.Health;
+
+/// <summary>What keeps a pod from serving, from restarting, or from being evicted in order.</summary>
+public sealed class AvailabilityRiskTests
+{
+    private readonly TestDeployment _cache = new();
+
+    [Fact]
+    public void Evaluate_ServerIsBusyWithAScript_IsFailing()
+    {
+        var reply = TestDeployment.Reply(new() { ClientError = "BUSY Redis is busy running a script" });
+        _cache.ChangePod(0, pod => pod with { Agent = reply });
+
+        _cache.AssertFindings("RI4945 Failing Warn cache-0");
+    }
+
+    [Fact]
+    public void Evaluate_OnlyServerHasEndedWhileLoading_IsFailing()
+    {
+        var reply = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "") { FailedToLoad = true } };
+        _cache.ChangePod(0, pod => pod with { IsReady = false, Agent = reply });
+
+        _cache.AssertFindings("RI6067 Failing Warn cache-0");
+    }
+
+    [Fact]
+    public void Evaluate_ServiceIsBeingDeleted_FailsTheUpdate()
+    {
+        _cache.Change(Kinds.Service, service => service with { IsTerminating = true });
+
+        _cache.AssertFindings("RI4902 AtRisk Fail Service cache");
+    }
+
+    [Fact]
+    public void Evaluate_MountedSecretIsMissing_FailsTheUpdate()
+    {
+        _cache.Change(Kinds.StatefulSet, set => set with { MountedSecrets = ["company-tls"] });
+
+        _cache.AssertFindings("RI4910 AtRisk Fail Secret company-tls");
+    }
+
+    [Fact]
+    public void Evaluate_AnotherBudgetSelectsThePods_FailsTheUpdate()
+    {
+        _cache.Declare(new DeclaredObject(Kinds.Budget, "cache") { Selector = TestDeployment.Labels("cache") });
+        var other = _cache.Seen.Objects[^1] with { Name = "other", IsAppliedByPulumi = false };
+        _cache.Seen = _cache.Seen with { Objects = _cache.Seen.Objects.Add(other) };
+
+        _cache.AssertFindings("RI4925 AtRisk Fail PodDisruptionBudget other");
+    }
+
+    [Fact]
+    public void Evaluate_NodeIsShortOfMemory_NamesItsPods()
+    {
+        var node = new ObservedNode("node-0", IsReady: true) { Pressures = ["MemoryPressure"] };
+        _cache.Seen = _cache.Seen with { Nodes = [node] };
+
+        _cache.AssertFindings("RI4932 AtRisk Warn cache-0");
+    }
+}
