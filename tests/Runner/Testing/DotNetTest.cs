@@ -15,10 +15,12 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
     /// <summary>
     /// The output is read, so it must be English. Tests start hundreds of .NET processes, and these compile their code
     /// faster if the runtime doesn't map each page of it twice. Threads that spin for work take CPU time from servers.
+    /// Short calls of Pulumi and kubectl take a fifth less CPU time if Go collects garbage less often.
     /// </summary>
     private static readonly string[] s_variables =
     [
         "DOTNET_CLI_UI_LANGUAGE=en", "DOTNET_EnableWriteXorExecute=0", "DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0",
+        "GOGC=400",
     ];
 
     /// <summary>A filter for just these tests.</summary>
