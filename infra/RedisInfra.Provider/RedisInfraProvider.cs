@@ -7,7 +7,6 @@ using RedisInfra.Provider.Construction;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Network;
-using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Rollout;
@@ -32,7 +31,6 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     private readonly ProviderEnvironment _environment;
     private readonly EngineLog _log;
     private readonly IdentityGuard _guard;
-    private readonly RoleHolds _holds;
 
     public RedisInfraProvider(IEngine engine, ProviderEnvironment environment)
     {
@@ -72,7 +70,6 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         ];
         _environment = environment;
         _log = log;
-        _holds = new RoleHolds(environment);
         _resources = resources.Select(StoppableResource.Wrap).ToDictionary(resource => resource.Schema.Token);
     }
 
@@ -106,7 +103,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken)
     {
         CreateResponse response = new();
-        await ApplyAsync(
+        await _guard.ApplyAsync(
             request.Inputs, PropertyBag.Empty, request.Preview,
             async () => (response = await ResourceFor(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
@@ -116,7 +113,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
     {
         UpdateResponse response = new();
-        await ApplyAsync(
+        await _guard.ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
             async () => (response = await ResourceFor(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
@@ -130,21 +127,6 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
         _guard.DeleteAsync(
             request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
-
-    /// <summary>Creates or updates a resource in the right Kubernetes cluster, while agents keep the roles.</summary>
-    private Task ApplyAsync(
-        PropertyBag inputs, PropertyBag oldOutputs, bool preview,
-        Func<Task<IDictionary<string, PropertyValue>>> apply, CancellationToken cancellationToken)
-    {
-        return _guard.ApplyAsync(inputs, oldOutputs, preview, HoldAndApplyAsync, cancellationToken);
-
-        Task<IDictionary<string, PropertyValue>> HoldAndApplyAsync()
-        {
-            if (!preview)
-                _holds.Begin(inputs);
-            return apply();
-        }
-    }
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
     private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)

@@ -2,11 +2,14 @@ using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Placement;
 
-/// <summary>Spreads the masters of a Redis Cluster over nodes and zones, with switchovers that lose no write.</summary>
+/// <summary>
+/// Spreads the masters of a Redis Cluster over nodes and zones at once, by asking their agents for switchovers.
+/// </summary>
 /// <param name="places">The places of the members by their names, as far as they are known.</param>
 /// <param name="unfit">The names of the members that must not be promoted, for example on a cordoned node.</param>
 public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Place> places, IReadOnlySet<string> unfit)
@@ -16,6 +19,13 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
     /// cluster-node-timeout, so by default the third attempt may be the first that can succeed.
     /// </summary>
     private const int MaxAttempts = 3;
+
+    private static readonly RespCommand[] s_commands =
+    [
+        RespCommand.Create("CLUSTER", "INFO"), RespCommand.Create("INFO"),
+        RespCommand.Create("CONFIG", "GET", "cluster-replica-no-failover"),
+        RespCommand.Create("CONFIG", "GET", ReplicaLink.PingSetting),
+    ];
 
     /// <summary>The switchovers that remove single points of failure. Nothing is changed.</summary>
     /// <exception cref="RedisConnectionException">An observed member doesn't answer any more.</exception>
@@ -43,19 +53,18 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
     /// <param name="done">Receives each switchover that has succeeded.</param>
     /// <exception cref="TimeoutException">A replica wasn't promoted in time, so its master has stayed.</exception>
     /// <exception cref="IOException">A replica isn't a current copy of its master any more.</exception>
-    /// <exception cref="Redis.Diagnostics.DiagnosticException">Another run is changing the cluster.</exception>
     public async Task RunAsync(
-        string where, ObservedCluster observed, IEnumerable<PlannedSwitchover> plan, Action<PlannedSwitchover> done,
-        CancellationToken cancellationToken)
+        AgentSwitchover switchover, ObservedCluster observed, IEnumerable<PlannedSwitchover> plan,
+        Action<PlannedSwitchover> done, CancellationToken cancellationToken)
     {
-        await using var switcher = new MasterSwitcher(nodes, where, observed);
         for (var attempt = 1; ; attempt++)
         {
             try
             {
                 foreach (var step in plan)
                 {
-                    await switcher.SwitchOverAsync(step.Master.Name, step.Replica.Name, cancellationToken);
+                    var replica = await RequireCopyAsync(step, observed, cancellationToken);
+                    await switchover.RunAsync(step.Master.Name, new(replica.Id), cancellationToken);
                     done(step);
                 }
 
@@ -79,13 +88,37 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
         return now.Unreachable.Any() ? [] : await PlanAsync(now, cancellationToken);
     }
 
+    /// <summary>The plan may be minutes old by now, so both members are asked again.</summary>
+    /// <returns>The report of the replica.</returns>
+    private async Task<RoleReport> RequireCopyAsync(
+        PlannedSwitchover step, ObservedCluster planned, CancellationToken cancellationToken)
+    {
+        var replica = await ReadAgainAsync(step.Replica.Name);
+        var master = await ReadAgainAsync(step.Master.Name);
+        return replica.CanReplace(master) ? replica : throw new IOException(
+            $"{step.Replica.Name} isn't a current copy of {step.Master.Name}, or may not be promoted");
+
+        async Task<RoleReport> ReadAgainAsync(string name)
+        {
+            var member = planned.Live.Single(view => view.Member.Name == name).Member;
+            return await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live view
+                ? await ReadAsync(view, cancellationToken)
+                : throw new IOException($"{name} doesn't answer");
+        }
+    }
+
     private async Task<RoleReport> ReadAsync(NodeView.Live view, CancellationToken cancellationToken)
     {
-        var report = await MasterSwitcher.ReadAsync(nodes, view, cancellationToken);
+        var replies = await nodes.ExecuteAsync(view.Member, s_commands, cancellationToken);
+        var info = InfoText.Parse($"{replies[0].Text}\n{replies[1].Text}");
+        var declines = replies[2].Items[1].Text == "yes";
+        var hasDiskError = info.Text("aof_last_write_status") == "err" || info.Text("rdb_last_bgsave_status") == "err";
+        var report = RoleReport.From(view.Self, info, pingSeconds: (int)replies[3].Items[1].Integer);
         return report with
         {
             Place = places.GetValueOrDefault(view.Member.Name),
-            Declines = report.Declines || unfit.Contains(view.Member.Name),
+            IsMovingSlots = report.IsMovingSlots || !view.SlotTasks.IsEmpty,
+            Declines = declines || hasDiskError || unfit.Contains(view.Member.Name),
         };
     }
 }

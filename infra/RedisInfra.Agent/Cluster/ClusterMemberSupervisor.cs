@@ -85,7 +85,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
     {
         AgentCall.HoldRoles hold => Task.FromResult(_roles.Hold(hold)),
-        AgentCall.SwitchOver { Replica: null } => ChangeAsync(_switchover.RequestAsync),
+        AgentCall.SwitchOver request => ChangeAsync(() => _switchover.RequestAsync(request)),
         _ => base.AnswerAsync(call),
     };
 

@@ -85,14 +85,14 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     }
 
     /// <summary>Answers <see cref="AgentCall.SwitchOver"/>.</summary>
-    public async Task<AgentReply> RequestAsync() =>
-        await Requests.TryAsync(_pod.Time, s_clientListTimeout, BeginAsync)
+    public async Task<AgentReply> RequestAsync(AgentCall.SwitchOver request) =>
+        await Requests.TryAsync(_pod.Time, s_clientListTimeout, deadline => BeginAsync(request, deadline))
         ?? new(AgentOutcome.Unavailable, "the server doesn't answer");
 
-    private async Task<AgentReply?> BeginAsync(CancellationToken cancellationToken)
+    private async Task<AgentReply?> BeginAsync(AgentCall.SwitchOver request, CancellationToken cancellationToken)
     {
         // The promoted replica wouldn't know the slots that the run opens after the order.
-        if (await server.HasClientAsync(HoldingClients.IsRun, cancellationToken))
+        if (!request.HasLock && await server.HasClientAsync(HoldingClients.IsRun, cancellationToken))
             return new(AgentOutcome.Refused, "another run is moving slots or changing roles");
         if ((await server.ReadNodesAsync()).Self is not { } self)
             return new(AgentOutcome.Refused, "it isn't a master");
@@ -101,6 +101,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var input = new SwitchoverInput(self, _pod.IsLeaving, replicas, Waited: TimeSpan.Zero)
         {
             IsRequested = true,
+            WantedReplica = request.Replica,
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));

@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
@@ -74,6 +75,9 @@ internal sealed class LiveDeployment(
             return new(AgentOutcome.Unavailable, "the pod doesn't exist");
         return await location.CallAsync(client, PodAgent.From(model), call, cancellationToken);
     }
+
+    /// <summary>Makes switchovers with the deployment's agents.</summary>
+    public AgentSwitchover Switchovers => new(CallAsync, TimeProvider.System);
 
     /// <summary>Opens connections to the members of a deployment that is a Redis Cluster.</summary>
     public async Task<ClusterConnections> ConnectToMembersAsync(CancellationToken cancellationToken)

@@ -35,7 +35,7 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
         // The hold comes first, so that no agent makes a switchover of its own at the same time.
         if (plan.Topology is ObservedTopology.RedisCluster)
             await HoldRolesAsync(plan, cancellationToken);
-        await new SwitchoverExecutor(deployment).RunAsync(plan, cancellationToken);
+        await deployment.Switchovers.RunAsync(plan.Master, plan.Request, cancellationToken);
         console.WriteLine($"{plan.Replica} is the master now.");
         await SettleAsync(observation, cancellationToken);
     }

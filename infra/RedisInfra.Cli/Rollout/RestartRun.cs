@@ -159,11 +159,9 @@ internal sealed class RestartRun(
 
         await using var connections = await deployment.ConnectToMembersAsync(cancellationToken);
         var spreader = places.CreateSpreader(connections);
-        if (await spreader.PlanAsync(views, cancellationToken) is [_, ..] switchovers)
-        {
-            await spreader.RunAsync(
-                deployment.Name, views, switchovers, step => console.WriteLine($"spreading the masters: {step}"),
-                cancellationToken);
-        }
+        var plan = await spreader.PlanAsync(views, cancellationToken);
+        await spreader.RunAsync(
+            deployment.Switchovers, views, plan, step => console.WriteLine($"spreading the masters: {step}"),
+            cancellationToken);
     }
 }

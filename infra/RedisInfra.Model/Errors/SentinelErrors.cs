@@ -72,12 +72,6 @@ public static class SentinelErrors
         Remedy: "Start the Sentinels that don't run. If all run, check which users may run PUBLISH at the "
             + "Sentinels, and see docs/how-to/delete-data.md#reset-a-sentinel.");
 
-    public static readonly DiagnosticDescriptor ReplicaMayLackWrites = new(
-        "RI3521",
-        Text: "It isn't known whether a replica has all writes.",
-        Cause: "The Sentinels may promote it.",
-        Remedy: "Restore its link, or stop it and wait until the Sentinels consider it down.");
-
     public static readonly DiagnosticDescriptor NameInUse = new(
         "RI3532",
         Text: "A declared Sentinel monitors another set under the same name.",

@@ -161,6 +161,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
+            Agents = session.Client?.Switchovers(environment),
         };
         var target = await ShownMoves.OfDrain(environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
         request = request with { Target = target };

@@ -9,14 +9,16 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class TopologySession : IAsyncDisposable
 {
     private readonly ClusterInputs _inputs;
-    private readonly IKubeClient? _client;
 
     private TopologySession(ClusterInputs inputs, IKubeClient? client, ClusterConnections connections)
     {
         _inputs = inputs;
-        _client = client;
+        Client = client;
         Connections = connections;
     }
+
+    /// <summary>Null if the servers aren't on Kubernetes.</summary>
+    public IKubeClient? Client { get; }
 
     public ClusterConnections Connections { get; }
 
@@ -58,9 +60,9 @@ internal sealed class TopologySession : IAsyncDisposable
     /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
     public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)
     {
-        if (_client is null)
+        if (Client is null)
             return false;
-        var ips = await _client.PodIpsAsync(cancellationToken);
+        var ips = await Client.PodIpsAsync(cancellationToken);
         return !_inputs.Spec.Desired.Members.Any(member => ips.ContainsKey(member.Name));
     }
 

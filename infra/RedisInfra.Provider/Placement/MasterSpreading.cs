@@ -76,8 +76,8 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
             var spreader = places.CreateSpreader(servers);
             var plan = await spreader.PlanAsync(observed, cancellationToken);
             hasBegun = !plan.IsEmpty;
-            if (hasBegun)
-                await spreader.RunAsync(inputs.Where, observed, plan, Report, cancellationToken);
+            var client = await environment.OpenKubernetes(settings, cancellationToken);
+            await spreader.RunAsync(client.Switchovers(environment), observed, plan, Report, cancellationToken);
         }
         catch (Exception exception) when (exception is RedisErrorException or DiagnosticException
             || MissingAnswers.GaveNoAnswer(exception, cancellationToken))

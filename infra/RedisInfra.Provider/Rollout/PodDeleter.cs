@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Admin.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -8,7 +9,6 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -18,11 +18,6 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient client)
 {
     private const string Instance = "app.kubernetes.io/instance";
-
-    /// <summary>For the agent to begin a switchover, and then again for the switchover to end.</summary>
-    private static readonly TimeSpan s_switchoverTimeout = TimeSpan.FromSeconds(15);
-
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <inheritdoc cref="PodData.IsLossAllowed"/>
     public bool IsLossAllowed { get; init; }
@@ -126,33 +121,17 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
     /// <returns>Null if the master has become a replica; otherwise the reason why its pod stays.</returns>
     private async Task<Diagnostic?> TrySwitchOverAsync(V1Pod master, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"a successor of {master.Name()}", s_switchoverTimeout, s_pollInterval, environment.Time);
-        var reply = new AgentReply(AgentOutcome.Unavailable);
-        ServerData server;
-        do
+        var switchover = new AgentSwitchover(
+            (_, call, deadline) => environment.CallAsync(client, master, call, deadline), environment.Time);
+        try
         {
-            // A refusal may pass, because a replica has often just restarted.
-            if (reply.Outcome != AgentOutcome.Done)
-            {
-                reply = await environment.CallAsync(client, master, new AgentCall.SwitchOver(null), cancellationToken);
-                if (reply.Outcome == AgentOutcome.Done)
-                    wait.Renew();
-            }
-
-            // During FAILOVER, a master already calls itself a replica before its successor has agreed.
-            server = await AskAsync(environment, client, master, cancellationToken);
-            if (server is ServerData.RedisServer { IsLinked: true })
-                return null;
-        }
-        while (await wait.TryPauseAsync(cancellationToken));
-
-        // By now, the switchover has either ended or been aborted. The link may still need a full sync.
-        if (server is ServerData.RedisServer { IsMaster: false })
+            await switchover.RunAsync(master.Name(), new(Replica: null), cancellationToken);
             return null;
-        var cause = reply.Outcome == AgentOutcome.Done
-            ? "The switchover has begun, but the replica wasn't promoted in time."
-            : $"The master's agent hasn't begun the switchover: {reply.Message.TrimEnd('.')}.";
-        return RolloutErrors.SwitchoverFailed.At(master.Name(), cause: cause);
+        }
+        catch (TimeoutException failure)
+        {
+            return RolloutErrors.SwitchoverFailed.At(master.Name(), cause: StoppedException.Explain(failure));
+        }
     }
 
     /// <summary>

@@ -13,7 +13,6 @@ namespace RedisInfra.Provider.Sentinel;
 /// <summary>Connections to a set's servers and Sentinels, over tunnels where that is needed.</summary>
 internal sealed class SentinelSession : IAsyncDisposable
 {
-    private readonly IKubeClient? _client;
     private readonly ClusterConnections _servers;
     private readonly ClusterConnections _sentinels;
     private readonly NodeCheck _nodeCheck;
@@ -22,11 +21,14 @@ internal sealed class SentinelSession : IAsyncDisposable
         IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
     {
         _nodeCheck = nodeCheck;
-        _client = client;
+        Client = client;
         _servers = servers;
         _sentinels = sentinels;
         Nodes = new SentinelNodes(servers, sentinels);
     }
+
+    /// <summary>Null if the servers aren't on Kubernetes.</summary>
+    public IKubeClient? Client { get; }
 
     public SentinelNodes Nodes { get; }
 
@@ -68,9 +70,9 @@ internal sealed class SentinelSession : IAsyncDisposable
     /// <summary>Whether Kubernetes says that no pod of the set's members and Sentinels exists.</summary>
     public async Task<bool> ArePodsGoneAsync(DeclaredSet set, CancellationToken cancellationToken)
     {
-        if (_client is null)
+        if (Client is null)
             return false;
-        var ips = await _client.PodIpsAsync(cancellationToken);
+        var ips = await Client.PodIpsAsync(cancellationToken);
         return !set.Members.Concat(set.Sentinels).Any(member => ips.ContainsKey(member.Name));
     }
 

@@ -34,14 +34,17 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         var options = new SentinelSetOptions
         {
             Timeout = s_progressTimeout,
-            Step = step => log.Progress(urn, SentinelSetStepText.Format(
-                step, endpoint => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
+            Step = step => log.Progress(urn, SentinelSetStepText.Format(step, NameOf)),
             Report = line => log.Progress(urn, line),
         };
+        if (session.Client?.Switchovers(environment) is { } agents)
+            options = options with { SwitchOver = (master, stop) => agents.RunAsync(NameOf(master), new(null), stop) };
         var runner = new SentinelSetRunner(
             session.Nodes, cancellationToken => session.ObserveAsync(inputs.Spec, before, cancellationToken), plan,
             options);
         return await runner.RunAsync(linked.Token);
+
+        string NameOf(string endpoint) => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels));
     }
 
     /// <summary>Reports what would be done.</summary>

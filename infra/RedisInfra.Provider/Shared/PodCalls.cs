@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Admin.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -49,6 +50,17 @@ internal static class PodCalls
                 agent.Pod, files, (port, deadline) => client.PortForwardAsync(agent.Pod, port, null, deadline));
             return await server.DescribeAsync(cancellationToken);
         }
+    }
+
+    /// <summary>Makes switchovers with the agents in these pods.</summary>
+    public static AgentSwitchover Switchovers(this IKubeClient client, ProviderEnvironment environment)
+    {
+        return new(CallAgentAsync, environment.Time);
+
+        async Task<AgentReply> CallAgentAsync(string name, AgentCall call, CancellationToken cancellationToken) =>
+            await client.GetAsync<V1Pod>(null, name, cancellationToken) is { } pod
+                ? await environment.CallAsync(client, pod, call, cancellationToken)
+                : new(AgentOutcome.Unavailable, "the pod doesn't exist");
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Shared;
@@ -13,12 +12,6 @@ internal sealed record ProviderEnvironment(
     TimeProvider Time,
     Func<KubernetesSettings, CancellationToken, Task<IKubeClient>> OpenKubernetes, CancellationToken EngineGone)
 {
-    /// <summary>
-    /// The tasks that run until the engine has ended, and that the program then awaits. If this is null, as in most
-    /// tests, no such task starts.
-    /// </summary>
-    public ConcurrentBag<Task>? BackgroundTasks { get; init; }
-
     /// <summary>The file in which plans travel from a preview to an update.</summary>
     public PlanFile PlanFile { get; init; } = new();
 

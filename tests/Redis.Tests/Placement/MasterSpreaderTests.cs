@@ -1,14 +1,12 @@
 using System.Collections.Immutable;
-using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
-using Redis.Tests.Ring;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
-using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Placement;
 
@@ -30,7 +28,7 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
         var plan = await PlanAsync();
         var done = new List<string>();
 
-        await Spreader().RunAsync("cache", _observed, plan, step => done.Add(step.Replica.Name), _pods.Deadline);
+        await Spreader().RunAsync(Switchovers(), _observed, plan, step => done.Add(step.Replica.Name), _pods.Deadline);
 
         Assert.Equal(["cache-0-1", "cache-1-1"], done);
         Assert.Empty(await PlanAsync());
@@ -42,12 +40,11 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
     public async Task Run_TheFirstSwitchoverTimesOut_TriesAgain()
     {
         var plan = await PlanAsync();
-        var nodes = new AlteredNodes(
-            _pods.Connections, command => command.Name == "CLUSTER FAILOVER", () => throw new TimeoutException());
+        var calls = 0;
+        var failingOnce = Switchovers(beforeCall: () => _ = ++calls == 1 ? throw new TimeoutException() : 0);
 
-        await Spreader(nodes).RunAsync("cache", _observed, plan, _ => { }, _pods.Deadline);
+        await Spreader().RunAsync(failingOnce, _observed, plan, _ => { }, _pods.Deadline);
 
-        Assert.True(nodes.IsDone);
         Assert.Empty(await PlanAsync());
         await _pods.HasAllAsync();
     }
@@ -60,30 +57,43 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
         Assert.Equal("OK", await _pods.CliAsync(_pods.Of(0, 1), "FLUSHALL"));
 
         await Assert.ThrowsAsync<IOException>(
-            () => Spreader().RunAsync("cache", _observed, plan, _ => { }, _pods.Deadline));
+            () => Spreader().RunAsync(Switchovers(), _observed, plan, _ => { }, _pods.Deadline));
 
         Assert.True(await _pods.IsMasterAsync(_pods.Of(0, 0)));
         Assert.DoesNotContain(await PlanAsync(), step => step.Replica.Name == "cache-0-1");
     }
 
     [Fact]
-    public async Task SwitchOver_AnotherRunHasTheLock_IsRefused()
+    public async Task SwitchOver_AnotherRunHasTheLock_IsOnlyGrantedToThatRun()
     {
         await PlanAsync();
-        await using var connections =
-            new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = LocalPod.Password });
-        await using var first = new MasterSwitcher(_pods.Connections, "cache", _observed);
-        await using var second = new MasterSwitcher(connections, "cache", _observed);
-        await first.SwitchOverAsync("cache-0-0", "cache-0-1", _pods.Deadline);
+        var master = _pods.Of(0, 0);
+        var request = new AgentCall.SwitchOver(await _pods.CliAsync(_pods.Of(0, 1), "CLUSTER", "MYID"));
+        await master.SendAsync(_pods.Deadline, RespCommand.Create("CLIENT", "SETNAME", $"{HoldingClients.RunPrefix}1"));
 
-        await Assert.ThrowsAsync<DiagnosticException>(
-            () => second.SwitchOverAsync("cache-1-0", "cache-1-1", _pods.Deadline));
+        var refusal = await master.CallAsync(request, _pods.Deadline);
+        await Switchovers().RunAsync("cache-0-0", request with { HasLock = true }, _pods.Deadline);
 
-        Assert.True(await _pods.IsMasterAsync(_pods.Of(1, 0)));
+        Assert.Equal(AgentOutcome.Refused, refusal.Outcome);
+        Assert.Equal("another run is moving slots or changing roles", refusal.Message);
+        Assert.True(await _pods.IsMasterAsync(_pods.Of(0, 1)));
     }
 
-    private MasterSpreader Spreader(INodes? nodes = null) => new(
-        nodes ?? _pods.Connections,
+    /// <param name="beforeCall">Runs before each call to an agent.</param>
+    private AgentSwitchover Switchovers(Action? beforeCall = null)
+    {
+        var pods = _pods.Desired.Members.Select(member => member.Name).Zip(_pods.All).ToDictionary();
+        return new(CallAsync, TimeProvider.System);
+
+        Task<AgentReply> CallAsync(string pod, AgentCall call, CancellationToken cancellationToken)
+        {
+            beforeCall?.Invoke();
+            return pods[pod].CallAsync(call, cancellationToken);
+        }
+    }
+
+    private MasterSpreader Spreader() => new(
+        _pods.Connections,
         _pods.Desired.Members.Zip(s_nodes).ToDictionary(pair => pair.First.Name, pair => new Place(pair.Second, null)),
         unfit: new HashSet<string>());
 

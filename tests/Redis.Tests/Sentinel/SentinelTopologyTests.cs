@@ -49,7 +49,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         Assert.DoesNotContain(AgentlessSet.Password, string.Join('\n', _engine.Kept));
     }
 
-    /// <summary>The master is among those who go, and so is one of the first Sentinels.</summary>
+    /// <summary>One of the first Sentinels goes, too. A master only leaves with its agent: see ScaleInTests.</summary>
     [Fact]
     public async Task Update_ThreeToFiveToThree_LosesNoWriteAndLeavesNothingStale()
     {
@@ -63,14 +63,13 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         await UpdateAsync(s_drain, small, big);
         await UpdateAsync(s_topology, small, big);
         var grown = await _set.LookAsync(_deadline.Token);
-        var smaller = _set.Inputs(2, withoutServers: [0, 4], withoutSentinels: [0, 4]);
+        var smaller = _set.Inputs(2, withoutServers: [3, 4], withoutSentinels: [0, 4]);
         await UpdateAsync(s_drain, big, smaller, preview: true);
         await UpdateAsync(s_drain, big, smaller);
-        foreach (var gone in (int[])[0, 4])
-        {
+        foreach (var gone in (int[])[3, 4])
             _set.Servers[gone].Kill();
+        foreach (var gone in (int[])[0, 4])
             _set.Sentinels[gone].Kill();
-        }
         // In a pod, the agent of each Sentinel does this.
         foreach (var staying in (int[])[1, 2, 3])
             await _set.AskSentinelAsync(staying, _deadline.Token, "RESET", AgentlessSet.Name);
@@ -83,8 +82,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         Assert.Equal((5, 5), (grown.Answering.Count(), grown.Watching.Count()));
         Assert.All(grown.Watching,
             one => Assert.Equal((3, 4, 4), (one.Quorum, one.Sentinels.Length, one.Replicas.Length)));
-        var preview = _engine.Kept.First(line => line.Contains("data-0 switches over"));
-        Assert.Contains("all Sentinels learn that data-4 must not be promoted", preview);
+        Assert.Contains(_engine.Kept, line => line.Contains("learn that data-3, data-4 must not be promoted"));
         var now = await _set.LookAsync(_deadline.Token);
         Assert.Equal((3, 3), (now.Answering.Count(), now.Watching.Count()));
         Assert.All(now.Watching,

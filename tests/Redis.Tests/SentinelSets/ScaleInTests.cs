@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Redis.Tests.Agents;
+using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
@@ -44,7 +45,14 @@ public sealed class ScaleInTests : SetTest
         var access = new ClusterAccess { Password = LocalPod.Password };
         await using var connections = new ClusterConnections(new DirectConnector(), access);
         var nodes = new SentinelNodes(connections, connections);
-        return await new SentinelSetRunner(nodes, ObserveAsync, plan, new SentinelSetOptions()).RunAsync(Set.Deadline);
+        var agents = new AgentSwitchover(
+            (name, call, deadline) => Set.Members.Single(pod => pod.Address == name).CallAsync(call, deadline),
+            TimeProvider.System);
+        var options = new SentinelSetOptions
+        {
+            SwitchOver = (master, deadline) => agents.RunAsync(set.NameOf(master), new(Replica: null), deadline),
+        };
+        return await new SentinelSetRunner(nodes, ObserveAsync, plan, options).RunAsync(Set.Deadline);
 
         Task<ObservedSet> ObserveAsync(CancellationToken cancellationToken) =>
             SentinelSetReader.ReadAsync(nodes, set.MasterName, set.Members, set.Sentinels, cancellationToken);

@@ -17,8 +17,6 @@ public class SentinelRulesTests
     public void Check_AllAgree_FindsNothing()
     {
         Assert.Empty(SentinelHealth.Check(Set()));
-        Assert.Empty(SwitchoverRules.Refusals(Set()));
-        Assert.Equal(["b:1", "a:1"], SwitchoverRules.Candidates(Set()).Select(one => one.Endpoint));
     }
 
     [Fact]
@@ -30,7 +28,6 @@ public class SentinelRulesTests
 
         Assert.Contains("RI3504", Codes(SentinelHealth.Check(two)));
         Assert.Contains("RI3503", Codes(SentinelHealth.Check(split)));
-        Assert.Contains("RI3503", Codes(SwitchoverRules.Refusals(split)));
     }
 
     [Theory]
@@ -69,18 +66,6 @@ public class SentinelRulesTests
         var set = Set() with { Servers = [s_servers[0], s_servers[1] with { IsLinkUp = false }, s_servers[2]] };
 
         Assert.Equal(["RI3510"], Codes(SentinelHealth.Check(set)));
-    }
-
-    [Fact]
-    public void Handover_AReplicaThatSentinelMayChooseIsNotSeen_IsRefused()
-    {
-        var unlinked = Set() with { Servers = [s_servers[0], s_servers[1] with { IsLinkUp = false }, s_servers[2]] };
-        var unseen = Set() with { Servers = [s_servers[0], new("a:1") { Problem = "no" }, s_servers[2]] };
-        var alone = Set() with { Servers = [s_servers[0], s_servers[1] with { Priority = 0 }] };
-
-        Assert.Contains("RI3521", Codes(SwitchoverRules.Refusals(unlinked)));
-        Assert.Contains("RI3521", Codes(SwitchoverRules.Refusals(unseen)));
-        Assert.Contains("RI3305", Codes(SwitchoverRules.Refusals(alone)));
     }
 
     [Fact]

@@ -32,7 +32,11 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     private async Task SwitchOverAsync(RemovalStep.Switchover step, CancellationToken cancellationToken)
     {
         var best = await nodes.FurthestAsync(step.Candidates, cancellationToken);
-        await nodes.ExecuteAsync(best, [RespCommand.Create("CLUSTER", "FAILOVER")], cancellationToken);
+        if (options.Agents is { } agents)
+            await agents.RunAsync(step.From.Name, new(IdOf(best).Value) { HasLock = true }, cancellationToken);
+        else
+            await nodes.ExecuteAsync(best, [RespCommand.Create("CLUSTER", "FAILOVER")], cancellationToken);
+
         var wait = new Wait(
             $"{best.Name} to replace {step.From.Name} as the master", options.SwitchoverTimeout, options.Poll,
             nodes.Time);

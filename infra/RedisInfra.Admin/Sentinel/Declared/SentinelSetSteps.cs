@@ -31,8 +31,8 @@ internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions o
             case SentinelSetStep.Heard heard:
                 await WaitForPrioritiesAsync(observed, heard.Servers, cancellationToken);
                 break;
-            case SentinelSetStep.Switchover:
-                await new SentinelSwitchover(nodes, options.Switchover).RunAsync(observed, cancellationToken);
+            case SentinelSetStep.Switchover switchover:
+                await options.SwitchOver(switchover.Master, cancellationToken);
                 break;
             case SentinelSetStep.ForgetReplicas forget:
                 await SendToSentinelAsync(forget.Sentinel, cancellationToken, "RESET", observed.MasterName);

@@ -12,6 +12,9 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
     /// <summary>Whether an update or a command has asked for the switchover.</summary>
     public bool IsRequested { get; init; }
 
+    /// <summary>The node ID of the only replica that may be promoted; null for any replica.</summary>
+    public string? WantedReplica { get; init; }
+
     /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 

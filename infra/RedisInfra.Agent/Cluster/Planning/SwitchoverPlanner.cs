@@ -37,9 +37,15 @@ public static class SwitchoverPlanner
 
         if (input.Order is { } order && MayTakeEffect(order))
             return Wait($"{order.Replica} is being promoted");
-        var candidates = input.Replicas.Where(host => MayBeWilling(answers.GetValueOrDefault(host))).ToList();
+        var candidates = input.Replicas.Where(IsWanted)
+            .Where(host => MayBeWilling(answers.GetValueOrDefault(host)))
+            .ToList();
         if (candidates.Count == 0)
-            return Finish(input, "no replica can be promoted");
+        {
+            var reason = input.WantedReplica is null ? "no replica can be promoted" : "that replica can't be promoted";
+            return Finish(input, reason);
+        }
+
         var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
         if (current.MaxBy(host => answers[host].Offset) is not { } best)
             return AwaitReplicas(input, candidates);
@@ -49,6 +55,9 @@ public static class SwitchoverPlanner
         if (input.IsRequested && lacksBusLink)
             return Wait($"the replica at {best} has no link to this master on the cluster bus");
         return Promote(input, best);
+
+        bool IsWanted(string host) => input.WantedReplica is null
+            || answers.GetValueOrDefault(host)?.Nodes?.Self?.Id.Value == input.WantedReplica;
 
         bool MayBeWilling(NodeReport? replica) =>
             replica is null || (replica.Follows(input.Self) && !Declines(replica) && !replica.HasDiskError);

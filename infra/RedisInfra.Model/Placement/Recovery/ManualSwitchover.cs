@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
@@ -11,6 +12,16 @@ namespace RedisInfra.Model.Placement.Recovery;
 /// <param name="Topology">The Redis Cluster or the Sentinel set of the two pods.</param>
 public sealed record ManualSwitchover(ObservedTopology Topology, string Master, string Replica)
 {
+    /// <summary>The call to the master's agent.</summary>
+    public AgentCall.SwitchOver Request => new(Topology switch
+    {
+        ObservedTopology.RedisCluster cluster =>
+            cluster.Views.Live.Single(view => view.Member.Name == Replica).Self.Id.Value,
+        ObservedTopology.SentinelSet set =>
+            SetRecovery.HostOf(set.Declared.Members.Single(member => member.Name == Replica)),
+        _ => throw new InvalidOperationException("bug in RedisInfra: this topology has no switchover"),
+    });
+
     /// <param name="name">The deployment in messages.</param>
     /// <param name="pod">The replica to promote, or the master to relieve; null for the master of a set.</param>
     /// <exception cref="DiagnosticException">The pod is unknown, or the switchover could lose data.</exception>
