@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 
@@ -12,11 +13,14 @@ namespace RedisInfra.Components;
 internal sealed record RedisUsers(
     ImmutableSortedDictionary<string, Output<string>> Passwords, Output<string> SecretName, Output<string> Lines)
 {
+    /// <summary>Lets every user hear of a promotion, whichever channels and commands its own rules allow.</summary>
+    internal const string RefreshSelector = $"(resetchannels &{PodLayout.RefreshChannel} +subscribe)";
+
     /// <param name="scope">The component's scope.</param>
     /// <param name="declared">The users.</param>
     /// <param name="owner">The first part of the Secret's name.</param>
     /// <param name="labels">The labels of the Secret.</param>
-    /// <param name="role">The first part of the children's roles.</param>
+    /// <param name="ofSentinels">Whether these are users of Sentinels, and not of servers.</param>
     /// <param name="known">
     /// Users that are already declared. A user without a declared password gets the password of the user with the same
     /// name here.
@@ -24,10 +28,11 @@ internal sealed record RedisUsers(
     /// <returns>The users; null if none are declared.</returns>
     public static RedisUsers? Create(
         ComponentScope scope, IReadOnlyList<RedisUserArgs> declared, string owner, Dictionary<string, string> labels,
-        string role = "user", RedisUsers? known = null)
+        bool ofSentinels = false, RedisUsers? known = null)
     {
         if (declared.Count == 0)
             return null;
+        var role = ofSentinels ? "sentinel-user" : "user";
         var passwords = declared.ToImmutableSortedDictionary(
             user => user.Name, user => Password(scope, user, role, known), StringComparer.Ordinal);
         var name = scope.Namespace.Apply(_ => $"{owner}-users");
@@ -35,13 +40,15 @@ internal sealed record RedisUsers(
             scope.ChildName($"{role}s"),
             new SecretArgs { Metadata = scope.Meta(name, labels), Type = "Opaque", StringData = Map(passwords) },
             scope.Child());
-        var lines = declared.OrderBy(user => user.Name).Select(user => LineOf(user, passwords[user.Name]));
+        var lines = declared.OrderBy(user => user.Name)
+            .Select(user => LineOf(user, passwords[user.Name], ofSentinels));
         return new RedisUsers(passwords, name, Output.All(lines).Apply(known => string.Concat(known)));
     }
 
-    private static Output<string> LineOf(RedisUserArgs user, Output<string> password)
+    private static Output<string> LineOf(RedisUserArgs user, Output<string> password, bool ofSentinels)
     {
-        return Output.Tuple(user.Rules.ToOutput(), password, Inputs.Text(user.PreviousPassword))
+        var rules = user.Rules.Apply(declared => ofSentinels ? declared : $"{declared} {RefreshSelector}");
+        return Output.Tuple(rules, password, Inputs.Text(user.PreviousPassword))
             .Apply(parts => UserLines.Format(user.Name, rules: parts.Item1, parts.Item2, parts.Item3));
     }
 

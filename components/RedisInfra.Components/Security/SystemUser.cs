@@ -12,7 +12,7 @@ namespace RedisInfra.Components;
 internal sealed record SystemUser(string Task, string? Rules, string? SentinelRules)
 {
     /// <summary>The first part of the names of all these users. Declared users can't have this prefix.</summary>
-    public const string Prefix = "redisinfra-";
+    public const string Prefix = PodLayout.SystemUserPrefix;
 
     /// <summary>The user for administrators, and for an agent whose own user is broken. It may do everything.</summary>
     public static SystemUser Admin { get; } = new("admin", "~* &* +@all", "&* +@all");

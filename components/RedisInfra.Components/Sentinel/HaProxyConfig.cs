@@ -37,6 +37,7 @@ internal static class HaProxyConfig
 
             frontend write{{suffix}}
                 bind "${any}:{{write}}" v4v6
+            {{HoldWithoutMaster(pods, $"master{suffix}", TimeSpan.FromMilliseconds(700))}}
                 default_backend master{{suffix}}
 
             frontend read{{suffix}}
@@ -53,6 +54,7 @@ internal static class HaProxyConfig
             # weight 0, only use-server chooses. A second try could reach a former master after its restart.
             backend master{{suffix}}
                 retries 0
+            {{HoldWithoutMaster(pods, $"master{suffix}", TimeSpan.FromMilliseconds(1200))}}
                 option tcp-check
                 tcp-check connect addr 127.0.0.1 port srv_id,sub(proc.master),not,iif({{SentinelDefaults.LivePort}},1)
                 default-server check weight 0 inter 100ms fastinter 50ms fall 4 on-marked-down shutdown-sessions
@@ -168,6 +170,22 @@ internal static class HaProxyConfig
         {Servers(pods, domain, PodLayout.ProbePort, _ => " check")}
 
         """;
+
+    /// <summary>
+    /// The rules that make a new connection wait while there is no master. HAProxy only looks again when the time is
+    /// up, so a short wait in the frontend, which is enough for most switchovers, precedes the wait in the backend.
+    /// </summary>
+    private static string HoldWithoutMaster(IReadOnlyList<string> pods, string backend, TimeSpan time)
+    {
+        return $"""
+                tcp-request inspect-delay {(int)time.TotalMilliseconds}
+            {Lines(pods, AcceptIfMaster)}
+                tcp-request content accept if WAIT_END
+            """;
+
+        string AcceptIfMaster(string pod, int id) =>
+            $"tcp-request content accept if {{ var(proc.master) -m int {id} }} {{ srv_is_up({backend}/{pod}) }}";
+    }
 
     private static string Servers(
         IReadOnlyList<string> pods, string domain, int port, Func<string, string>? options = null) =>

@@ -26,7 +26,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         var labels = Labels.ForSentinels(scope.Name);
         var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
         var sentinels = RedisUsers.Create(
-            scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.DeclaredUsers);
+            scope, args.SentinelUsers, layout.SentinelName, labels, ofSentinels: true, members.DeclaredUsers);
 
         var password = members.Auth.Password;
         var previousPassword = args.PreviousPassword;

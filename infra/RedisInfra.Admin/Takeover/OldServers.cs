@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
@@ -26,8 +27,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
 
     private static readonly RespCommand s_unpause = Create("CLIENT", "UNPAUSE");
 
-    /// <summary>StackExchange.Redis listens to this channel, and refreshes its topology after each message.</summary>
-    private static readonly RespCommand s_requestRefresh = Create("PUBLISH", "__Booksleeve_MasterChanged", "*");
+    private static readonly RespCommand s_requestRefresh = Create("PUBLISH", PodLayout.RefreshChannel, "*");
 
     private static readonly RespCommand s_killNormalClients = Create("CLIENT", "KILL", "TYPE", "normal");
 

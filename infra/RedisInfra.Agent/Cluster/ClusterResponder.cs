@@ -16,7 +16,7 @@ namespace RedisInfra.Agent.Cluster;
 /// <param name="roles">Answers the agent that spreads the masters.</param>
 /// <param name="watch">Is told of each order.</param>
 /// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
-/// <param name="wake">Called after an order.</param>
+/// <param name="wake">Called when an order has taken effect, so that clients are told at once.</param>
 internal sealed class ClusterResponder(
     ServerFiles files, LocalServer server, RoleReporter roles, ClusterRoleWatch watch,
     Func<ClusterMemberStatus> statusWithoutServer, Action wake)
@@ -46,8 +46,7 @@ internal sealed class ClusterResponder(
             _pod.Log.Write($"{order.Step}", $"{question.Host} tells this replica to become the master");
             watch.NoteOrder(order);
             await server.SendAsync(PromotionCommand.For(order.Step));
-            _ = ReopenSlotsAsync(order.Migrating);
-            wake();
+            _ = FinishPromotionAsync(order.Migrating);
         }
 
         return new(_pod.Host) { ClusterMember = await ReadStatusAsync(), Ticket = _ticket };
@@ -67,6 +66,21 @@ internal sealed class ClusterResponder(
         {
             return statusWithoutServer();
         }
+    }
+
+    private async Task FinishPromotionAsync(Dictionary<string, string> migrating)
+    {
+        await ReopenSlotsAsync(migrating);
+        try
+        {
+            await WaitForPromotionAsync();
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            // The supervisor reports what is wrong with the server.
+        }
+
+        wake();
     }
 
     /// <summary>As soon as this replica is promoted, opens the slots that its master was migrating.</summary>

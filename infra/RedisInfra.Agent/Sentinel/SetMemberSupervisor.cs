@@ -23,8 +23,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_minPollInterval = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>The time for proxies and Sentinels to learn of a new master, so that clients find it.</summary>
-    private static readonly TimeSpan s_announcementTime = TimeSpan.FromMilliseconds(400);
+    /// <summary>In this time, the proxies begin to hold new connections back, and short connections finish.</summary>
+    private static readonly TimeSpan s_proxyNotice = TimeSpan.FromMilliseconds(100);
 
     private static readonly MemberDecision s_undecided = MemberDecision.Hold("it looks for its master");
 
@@ -34,6 +34,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly ProxyResponder _proxies;
     private readonly SetPeers _peers;
     private readonly MemberFence _fence;
+    private readonly ClientLockout _lockout;
     private readonly PromotionWatch _promotions;
     private State _state;
 
@@ -48,8 +49,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp());
         _terms = new TermFile(pod);
         _reporter = new MemberReporter(Files, Server, _terms);
-        _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning, () => _state.HasClientsOfMaster);
+        _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning);
         _fence = new MemberFence(Files, Server);
+        _lockout = new ClientLockout(Files, Server);
         _promotions = new PromotionWatch(pod);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
     }
@@ -154,13 +156,16 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         await _fence.UpdateAsync(self, set, startedAt, MinReplicas);
         if (MemberPlanner.IsAwaited(self, set))
             await Server.AcknowledgeAsync();
+        if (_lockout.IsActive && MemberPlanner.MayAdmitClients(self, set, _lockout.Age))
+        {
+            await _lockout.EndAsync();
+            _proxies.Publish(self);
+        }
+
         var decision = Decide(self, set);
         await ExecuteAsync(decision, self);
 
-        var isReplica = self is { Phase: MemberPhase.Running, IsMaster: false, IsSwitchingOver: false };
-        if (_state.HasClientsOfMaster && isReplica)
-            await DisconnectClientsAsync(delay: s_announcementTime - Pod.Time.GetElapsedTime(startedAt));
-        if (decision.Step is MemberStep.Stay or MemberStep.Stop)
+        if (decision.Step is MemberStep.Stay or MemberStep.Stop && !_lockout.IsActive)
             return ServingInterval;
 
         // Poll quickly right after a new decision, because most waits are short.
@@ -220,13 +225,11 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
         if (self.IsLinkStale)
             _state = _state with { LinkedAt = null };
-        if (isDown || isSteadyMaster)
-            _state = _state with { HasClientsOfMaster = false };
         if (isSteadyMaster && _state.Successor is { } successor)
             Pod.Log.Write(EventNames.FailedSwitchover, $"{successor} wasn't promoted, so this member stays the master");
         if (isDown || (isRunning && !self.IsSwitchingOver))
             _state = _state with { Successor = null };
-        _proxies.Publish(self);
+        _proxies.Publish(_lockout.IsActive ? self with { IsSwitchingOver = true } : self);
         if (isDown && self.IsLeaving)
             _mayStop.TrySetResult();
     }
@@ -248,7 +251,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         if (self.Phase != MemberPhase.Running)
             return ServingInterval;
-        var isSettled = _state.Decision.Step == MemberStep.Stay && !IsFenced
+        var isSettled = _state.Decision.Step == MemberStep.Stay && !IsFenced && !_lockout.IsActive
             && MemberPlanner.IsSettled(self, _peers.DeclaredMembers, Port);
         return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
     }
@@ -269,8 +272,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
     {
-        if (self.IsMaster && decision.Step is MemberStep.SwitchOver or MemberStep.Detach)
-            _state = _state with { HasClientsOfMaster = true };
         switch (decision.Step)
         {
             case MemberStep.Follow:
@@ -285,6 +286,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 await SetPriorityAsync(NoPriority, self.HasJoined);
                 break;
             case MemberStep.Detach:
+                if (self.IsMaster)
+                    await _lockout.BeginAsync();
                 await FollowNobodyAsync();
                 await SetPriorityAsync(NoPriority, hasJoined: false);
                 break;
@@ -297,6 +300,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 _terms.Add(decision.Term! with { ReplicationId = self.ReplicationId! });
                 break;
             case MemberStep.SwitchOver:
+                _proxies.Publish(self with { IsSwitchingOver = true });
+                await Task.Delay(s_proxyNotice, Pod.Time);
+                await _lockout.BeginAsync();
                 var timeoutMs = $"{MemberPlanner.CatchUpTimeout.TotalMilliseconds}";
                 await Server.SendAsync("FAILOVER", "TO", decision.Other!, $"{Port}", "TIMEOUT", timeoutMs);
                 _state = _state with { Successor = decision.Other };
@@ -326,18 +332,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             return;
         Files.Save(Files.State with { HasJoined = hasJoined, AppliedAccessVersion = null });
         await ReloadAsync();
-    }
-
-    /// <summary>
-    /// Disconnects the clients of a former master, as Sentinels do, so that the clients look for the new master.
-    /// </summary>
-    private async Task DisconnectClientsAsync(TimeSpan delay)
-    {
-        if (delay > TimeSpan.Zero)
-            await Task.Delay(delay, Pod.Time);
-        _state = _state with { HasClientsOfMaster = false };
-        await Server.SendAsync("CLIENT", "KILL", "TYPE", "normal");
-        await Server.SendAsync("CLIENT", "KILL", "TYPE", "pubsub");
     }
 
     private async Task<MemberReport> ReportAsync()
@@ -374,8 +368,5 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <summary>The replica to which this agent is switching over; null if no switchover is under way.</summary>
         public string? Successor { get; init; }
-
-        /// <summary>Whether the member has given up the role of master, and still has its clients.</summary>
-        public bool HasClientsOfMaster { get; init; }
     }
 }

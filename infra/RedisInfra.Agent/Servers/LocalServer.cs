@@ -12,7 +12,7 @@ namespace RedisInfra.Agent.Servers;
 /// <summary>The agent's one connection to the server in its pod.</summary>
 internal sealed class LocalServer(ServerFiles files)
 {
-    private static readonly TimeSpan s_acknowledgeTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_asideTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>A question times out after 5 s. If it takes this long, the agent itself was held up.</summary>
     private static readonly TimeSpan s_agentStall = TimeSpan.FromSeconds(8);
@@ -145,13 +145,16 @@ internal sealed class LocalServer(ServerFiles files)
     /// </summary>
     public async Task AcknowledgeAsync()
     {
-        var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\nREPLCONF GETACK *\r\nQUIT\r\n";
-        var replies = await Requests.TryAsync<string>(
-            _pod.Time, s_acknowledgeTimeout,
-            async deadline => await _pod.Network.ExchangeAsync(Socket, commands, deadline));
+        var replies = await SendAsideAsync("REPLCONF GETACK *");
         if (replies?.Contains("-NOPERM", StringComparison.Ordinal) is true)
             await RestoreUserAsync();
     }
+
+    /// <summary>
+    /// Tells StackExchange.Redis that roles have changed. Its version 2 would otherwise treat a new master as a replica
+    /// for up to a minute. A pause of writes holds this command back, so it gets a connection of its own.
+    /// </summary>
+    public Task AskClientsToRefreshAsync() => SendAsideAsync($"PUBLISH {PodLayout.RefreshChannel} *");
 
     /// <summary>
     /// Whether a line of CLIENT LIST matches. The list is read line by line on a connection of its own, because the
@@ -180,6 +183,15 @@ internal sealed class LocalServer(ServerFiles files)
     /// <summary>Opens another connection, which the server counts and refuses like any new client.</summary>
     public Task<IRedisConnection> ConnectAsNewClientAsync(CancellationToken cancellationToken) =>
         _pod.Network.ConnectToRedisAsync(Socket, "the server", AgentLogin, tls: null, cancellationToken);
+
+    /// <summary>Sends an inline command on a new connection.</summary>
+    /// <returns>All replies as the server has sent them; null if the server hasn't answered.</returns>
+    private Task<string?> SendAsideAsync(string command)
+    {
+        var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\n{command}\r\nQUIT\r\n";
+        return Requests.TryAsync<string>(
+            _pod.Time, s_asideTimeout, async deadline => await _pod.Network.ExchangeAsync(Socket, commands, deadline));
+    }
 
     private ServerObservation ObserveProcess()
     {

@@ -4,6 +4,7 @@ using RedisInfra.Agent.Memory;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Errors;
+using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
@@ -29,6 +30,12 @@ internal class ServerSupervisor : RedisSupervisor
         _headroom = new HeadroomKeeper(Files, Server);
         if (kind != ServerKind.TestPod && GuardLimits.In(Files.Config) is { } limits)
             _guard = new MemoryGuard(Files, limits, AskMasterToSlowWritersAsync);
+        pod.Events.Recorded += added =>
+        {
+            if (added.Kind is EventKind.Failover or EventKind.Switchover)
+                _ = Server.AskClientsToRefreshAsync();
+        };
+
         // A server must not lose its clients only because its agent has restarted.
         var isServing = Files.State is { HasLoaded: true, Conversion: Conversion.None } && Files.IsServerRunning;
         _state = new(new ServerDecision(isServing ? ServerStep.Serve : ServerStep.Wait, "the agent has just started"));

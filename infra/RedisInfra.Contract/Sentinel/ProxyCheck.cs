@@ -46,8 +46,12 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
     /// <summary>The status code of the answer.</summary>
     public int AnswerOf(MemberReport member)
     {
-        if (member.Host != Host || member.Phase == MemberPhase.Unreachable || member.IsSwitchingOver)
+        if (member.Host != Host || member.Phase == MemberPhase.Unreachable)
             return No;
+
+        // With this answer, the proxy forgets its master, and holds new connections until it knows the next master.
+        if (member.IsSwitchingOver)
+            return IsForMaster ? No : Unfit;
 
         var isRunningMaster = member is { Phase: MemberPhase.Running, IsMaster: true };
         if (IsForMaster)
@@ -69,6 +73,7 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
         return member.Contents == Contents.Nothing ? Unfit : Stale;
     }
 
-    /// <summary>Whether the proxy needs this answer at once.</summary>
-    public bool IsUrgent(int answer) => KnownTerm == 0 || (IsForMaster && answer == Yes);
+    /// <summary>Whether the proxy needs the answer at once.</summary>
+    public bool IsUrgent(MemberReport member) =>
+        KnownTerm == 0 || member.IsSwitchingOver || (IsForMaster && AnswerOf(member) == Yes);
 }

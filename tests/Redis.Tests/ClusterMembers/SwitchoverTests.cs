@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
@@ -37,6 +38,34 @@ public sealed class SwitchoverTests : IAsyncLifetime
 
         Assert.False(await _pods.IsMasterAsync(Master));
         Assert.True(await _pods.IsMasterAsync(Replica));
+    }
+
+    /// <summary>StackExchange.Redis 2 would otherwise refuse to write to the new master for up to a minute.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Promotion_AUserWithoutChannels_IsToldToRefresh(bool isPlanned)
+    {
+        var listener = _pods.Of(1, 0);
+        string[] rules = ["on", ">secret", "~app:*", "+@read", .. RedisUsers.RefreshSelector.Split(' ')];
+        await _pods.CliAsync(listener, ["ACL", "SETUSER", "app", .. rules]);
+        using var client = new StreamReader(await listener.ConnectAsync(PodLayout.ServerPort, _pods.Deadline));
+        var subscribe = Encoding.ASCII.GetBytes($"AUTH app secret\r\nSUBSCRIBE {PodLayout.RefreshChannel}\r\n");
+        await client.BaseStream.WriteAsync(subscribe, _pods.Deadline);
+        await ReadUntilAsync(":1");
+
+        if (isPlanned)
+            await LeaveAsync(Master);
+        else
+            await _pods.CliAsync(Replica, "CLUSTER", "FAILOVER", "TAKEOVER");
+
+        await ReadUntilAsync("message");
+
+        async Task ReadUntilAsync(string wanted)
+        {
+            while (await client.ReadLineAsync(_pods.Deadline) is var line && line != wanted)
+                Assert.True(line is [not '-', ..], line);
+        }
     }
 
     [Fact]

@@ -205,6 +205,21 @@ public sealed class HaProxyTests
         await set.LeadsToAsync(set.WritePort, 0).WaitAsync(s_fault);
     }
 
+    [Fact]
+    public async Task MasterSwitchesOver_ANewConnectionWaitsForItsSuccessor()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+        var old = await set.ConnectAsync(set.WritePort);
+        set.Agents[0].Say(set.Agents[0].Report with { IsSwitchingOver = true });
+        await set.UntilAsync(async () => await set.MemberOfAsync(old) == -1);
+
+        var held = set.MemberOfAsync(await set.ConnectAsync(set.WritePort));
+        set.Agents[1].Lead(11);
+
+        Assert.Equal(1, await held);
+    }
+
     /// <summary>A writer and a reader still have their connections after the fault.</summary>
     private static async Task KeepsConnectionsAsync(ProxiedSet set, Func<Task> fault)
     {

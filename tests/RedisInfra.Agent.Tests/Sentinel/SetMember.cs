@@ -58,7 +58,9 @@ internal sealed class SetMember : SimulatedPod
     /// <summary>Whether the ACL lets Sentinels change the server's role.</summary>
     public bool ObeysSentinels => IsRunning && !Users[PodLayout.SentinelUser].Contains("-slaveof");
 
-    public bool IsHealthy => IsRunning && !IsFrozen && !IsLeaving && !IsSwitchingOver && ObeysSentinels
+    public bool IsListening => Settings.GetValueOrDefault("bind") != "";
+
+    public bool IsHealthy => IsRunning && IsListening && !IsFrozen && !IsLeaving && !IsSwitchingOver && ObeysSentinels
         && Agent?.Supervisor.Status.IsReady is true && HasPriority;
 
     public bool HasKeysAnywhere => Data > 0 || OnDisk?.Data > 0;
@@ -175,6 +177,7 @@ internal sealed class SetMember : SimulatedPod
     {
         _ when _isLoading => Replies.Error("LOADING Redis is loading the dataset in memory"),
         ["PING"] => HasDiskError ? Replies.Error("MISCONF Errors writing to the AOF file") : Replies.Ok,
+        ["CLIENT", "PAUSE", var ms, "WRITE"] => Ok(() => Pause = (Now, Math.Max(Pause.Until, Now + int.Parse(ms)))),
         ["REPLICAOF", ..] when IsSwitchingOver => Replies.Error("ERR REPLICAOF not allowed while failing over."),
         ["REPLICAOF", "NO", "ONE"] => Ok(Promote),
         ["REPLICAOF", var host, _] => host == Upstream ? Replies.Ok : Ok(() => Follow(host)),
@@ -283,7 +286,7 @@ internal sealed class SetMember : SimulatedPod
     {
         _connectAt = Now + 1_000;
         var acceptsReplicas = upstream.IsMaster || (upstream.IsRunning && upstream.IsLinkUp);
-        if (!Reaches(upstream) || !acceptsReplicas)
+        if (!Reaches(upstream) || !upstream.IsListening || !acceptsReplicas)
             return;
         var shared = Position.Id == upstream.Position.Id ? upstream.Position : upstream._previous;
         var needsFullSync = Position.Id != shared.Id || Position.Offset > shared.Offset;

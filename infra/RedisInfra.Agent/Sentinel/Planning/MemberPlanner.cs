@@ -12,6 +12,9 @@ public static class MemberPlanner
     /// <summary>The time for which a switchover pauses writes, if the replica doesn't catch up.</summary>
     public static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>After this time, a former master listens again, even if no successor has been announced.</summary>
+    private static readonly TimeSpan s_longestLockout = TimeSpan.FromSeconds(5);
+
     private const string PromotedWithoutQuorum = "this member was promoted, but it is cut off from most Sentinels";
 
     /// <summary>Whether nothing can be wrong with a member, so that its peers needn't be queried often.</summary>
@@ -60,6 +63,18 @@ public static class MemberPlanner
     public static bool IsCutOff(MemberReport self, SentinelObservation set) =>
         self is { HasJoined: true, IsLinkUp: false, IsSwitchingOver: false }
         && (!set.HasQuorum || set.Master is not null);
+
+    /// <summary>
+    /// Whether a member that has locked its clients out may listen again: it has stayed the master, or no Sentinel
+    /// sends writers to it any more.
+    /// </summary>
+    public static bool MayAdmitClients(MemberReport self, SentinelObservation set, TimeSpan lockedOutFor)
+    {
+        if (self is not { Phase: MemberPhase.Running, IsSwitchingOver: false })
+            return false;
+        var isStillNamed = set.Sentinels.Any(sentinel => sentinel.Term.Master == self.Host);
+        return self.IsMaster || !isStillNamed || lockedOutFor >= s_longestLockout;
+    }
 
     /// <summary>The next step of a member whose server is running.</summary>
     public static MemberDecision Next(MemberInput input)

@@ -31,8 +31,8 @@ public enum MemberStep
     Decline,
 
     /// <summary>
-    /// Sends FAILOVER: the master pauses writes until <see cref="MemberDecision.Other"/> has all of them, becomes a
-    /// replica of that member, and only then promotes it.
+    /// Locks clients out, and sends FAILOVER: the master pauses writes until <see cref="MemberDecision.Other"/> has all
+    /// of them, becomes a replica of that member, and only then promotes it.
     /// </summary>
     SwitchOver,
 

@@ -25,7 +25,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
-        + " +multi +discard +function|load +function|delete +client|pause +memory|purge +eval_ro";
+        + " +multi +discard +function|load +function|delete +client|pause +memory|purge +eval_ro"
+        + $" +publish &{PodLayout.RefreshChannel}";
 
     /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";
@@ -64,7 +65,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private string AgentRules => Kind switch
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
-        ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +client|kill +exists %R~redisinfra:*",
+        ServerKind.Member =>
+            $"{ServerRules} +replicaof +failover +replconf +acl|users +client|kill +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
             + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|list",
         _ => ServerRules,

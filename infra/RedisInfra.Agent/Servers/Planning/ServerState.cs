@@ -29,6 +29,9 @@ public sealed record ServerState(string Password)
     /// <summary>Whether this member of a Sentinel set has had the set's data since the server started.</summary>
     public bool HasJoined { get; init; }
 
+    /// <summary>Whether this member of a Sentinel set may have stopped listening, to give up its role.</summary>
+    public bool AreClientsLockedOut { get; init; }
+
     /// <summary>The pods that count for this member of a Sentinel set; null before its first query.</summary>
     public SetRoster? Roster { get; init; }
 
