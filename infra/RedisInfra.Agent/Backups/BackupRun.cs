@@ -86,10 +86,13 @@ internal static class BackupRun
                     RefuseUnfinishedRestore(settings);
                     var masters = plan.Shards.Select(shard => shard.Master).ToList();
                     var sampled = await KeySampler.RunAsync(settings, masters, earlierSamples);
-                    var pause = pauses.Dequeue();
+                    TimeSpan? pause = pauses.Dequeue();
+                    if (masters.Count == 1)
+                        pause = null;
                     var sources = string.Join(", ", plan.Shards.Select(shard => shard.Source.Server));
-                    JobPod.Log.Write(
-                        "cut", $"writes pause for {pause.TotalMilliseconds} ms, and snapshots come from {sources}");
+                    JobPod.Log.Write("cut", pause is { TotalMilliseconds: var ms }
+                        ? $"writes pause for {ms} ms, and snapshots come from {sources}"
+                        : $"the snapshot comes from {sources}");
                     return (await attempt.TakeAsync(plan.Shards, pause, folder), folder, sampled);
                 }
 

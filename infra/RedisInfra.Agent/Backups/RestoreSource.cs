@@ -75,7 +75,10 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
             var path = RestoreFiles.PathOf(index);
             var counting = _streams.ContainsKey(index) ? null : Task.Run(() => CountKeys(path));
             var info = await temporary.LoadAsync(path);
-            if (info.KeyCount < files.All[index].Keys)
+
+            // For a file that the agent can't read, the manifest may have a count from before the snapshot.
+            var hasExactCount = counting is not null && await counting is not null;
+            if (hasExactCount && info.KeyCount < files.All[index].Keys)
                 throw new DiagnosticException(LoadFailure.LacksKeys(files.All[index], info.KeyCount));
 
             // The agent only relies on its own reading of a file if the server has found as many keys.
@@ -138,7 +141,7 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
     private static long? CountKeys(string path)
     {
         using var file = Open(path);
-        return SnapshotReader.CountKeys(file);
+        return SnapshotReader.CountKeys(file)?.Values.Sum(count => count.All);
     }
 
     /// <summary>Gets keys from the temporary server, which is several times slower than reading the file.</summary>

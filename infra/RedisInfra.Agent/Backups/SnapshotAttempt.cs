@@ -20,6 +20,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
     private const int HeadBytes = 1024;
 
+    private static readonly TimeSpan s_catchUpWithoutPause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_catchUpInterval = TimeSpan.FromMilliseconds(1);
 
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
@@ -52,22 +53,26 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         return plan with { Obstacles = [.. plan.Obstacles, .. failures.Distinct().Order(StringComparer.Ordinal)] };
     }
 
-    /// <summary>Pauses the masters, and writes the snapshots into the folder.</summary>
+    /// <summary>Writes the snapshots into the folder.</summary>
+    /// <param name="planned">The shards.</param>
+    /// <param name="pause">For how long the masters pause writes; null for no pause.</param>
+    /// <param name="folder">The folder for the files.</param>
     /// <exception cref="IOException">A server fails, or the snapshots wouldn't be from one moment.</exception>
-    public async Task<BackupManifest> TakeAsync(IReadOnlyList<SnapshotShard> planned, TimeSpan pause, string folder)
+    public async Task<BackupManifest> TakeAsync(IReadOnlyList<SnapshotShard> planned, TimeSpan? pause, string folder)
     {
         var space = new ScratchSpace(settings);
         var streams = await Task.WhenAll(planned.Select(shard => OpenStreamAsync(shard.Source)));
         var files = planned.Select((_, index) => DisposeLater(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
         await RefuseMovingSlotsAsync(planned);
-        var catchUp = new Wait("the replicas to catch up", pause, s_catchUpInterval, TimeProvider.System);
-        var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
+        var catchUp = new Wait(
+            "the replicas to catch up", pause ?? s_catchUpWithoutPause, s_catchUpInterval, TimeProvider.System);
         var time = TimeProvider.System.GetUtcNow();
-        var masters = await Task.WhenAll(first.Select(ReadAgainAsync));
-        if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
-            throw new IOException(Amounts.Clauses(obstacles));
-        var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
+        var masters = pause is null
+            ? [await ReadAgainAsync(planned.Single().Master)]
+            : await PauseAsync(planned, pause.Value);
+        var shards = await Task.WhenAll(planned.Select(
+            (shard, i) => CatchUpAsync(shard with { Master = masters[i], IsPaused = pause is not null })));
         await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i], space)));
 
         // The checksums of large files take minutes, so they wait: a server drops a snapshot that isn't being read.
@@ -92,7 +97,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
             }
             while (await catchUp.TryPauseAsync(CancellationToken.None));
 
-            throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
+            throw new IOException($"{shard.Source.Server} didn't catch up with its master in time");
         }
     }
 
@@ -108,6 +113,16 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         if (!SnapshotFormat.IsIntact(file))
             throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
         return shard.Describe(Path.GetFileName(file.Name), file);
+    }
+
+    /// <returns>Readings of the masters from a moment without writes.</returns>
+    private async Task<ServerReading[]> PauseAsync(IEnumerable<SnapshotShard> planned, TimeSpan pause)
+    {
+        var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
+        var masters = await Task.WhenAll(first.Select(ReadAgainAsync));
+        if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
+            throw new IOException(Amounts.Clauses(obstacles));
+        return masters;
     }
 
     /// <summary>
@@ -132,7 +147,9 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         var head = SnapshotHead.Read(file);
         if (head.ImportsSlots)
             throw new IOException($"slots move to {shard.Master.Server}");
-        if (!ConsistentSnapshotPlanner.IsOfCut(shard.Master, head, after))
+        if (!shard.IsPaused && !ConsistentSnapshotPlanner.HasEarlierWrites(shard.Master, head, after))
+            throw new IOException($"the snapshot of {shard.Source.Server} may lack writes of {shard.Master.Server}");
+        if (shard.IsPaused && !ConsistentSnapshotPlanner.IsOfCut(shard.Master, head, after))
         {
             throw new IOException(
                 $"the snapshot of {shard.Source.Server} began after the pause (repl-diskless-sync-delay must be 0)");

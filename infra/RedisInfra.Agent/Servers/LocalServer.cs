@@ -156,24 +156,31 @@ internal sealed class LocalServer(ServerFiles files)
     /// </summary>
     public Task AskClientsToRefreshAsync() => SendAsideAsync($"PUBLISH {PodLayout.RefreshChannel} *");
 
+    /// <summary>Whether a line of CLIENT LIST matches.</summary>
+    /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
+    public async Task<bool> HasClientAsync(Func<string, bool> matches, CancellationToken cancellationToken) =>
+        await ListClientsAsync(line => matches(line) ? line : null, cancellationToken) is not [];
+
     /// <summary>
-    /// Whether a line of CLIENT LIST matches. The list is read line by line on a connection of its own, because the
-    /// whole list of a busy server wouldn't fit into the agent's memory.
+    /// The lines of CLIENT LIST for which <paramref name="parse"/> returns a value. The list is read line by line on a
+    /// connection of its own, because the whole list of a busy server wouldn't fit into the agent's memory.
     /// </summary>
     /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
-    public async Task<bool> HasClientAsync(Func<string, bool> matches, CancellationToken cancellationToken)
+    public async Task<List<T>> ListClientsAsync<T>(Func<string, T?> parse, CancellationToken cancellationToken)
+        where T : class
     {
         await using var stream = await _pod.Network.ConnectAsync(Socket, cancellationToken);
         var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\nCLIENT LIST\r\nQUIT\r\n";
         await stream.WriteAsync(Encoding.ASCII.GetBytes(commands), cancellationToken);
         using var reader = new StreamReader(stream);
+        List<T> found = [];
         var hasListBegun = false;
         while (await reader.ReadLineAsync(cancellationToken) is { } line)
         {
-            if (matches(line))
-                return true;
+            if (parse(line) is { } client)
+                found.Add(client);
             if (hasListBegun && line == "+OK")
-                return false;
+                return found;
             hasListBegun |= line.StartsWith("id=", StringComparison.Ordinal);
         }
 

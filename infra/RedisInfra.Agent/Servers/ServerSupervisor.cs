@@ -66,10 +66,12 @@ internal class ServerSupervisor : RedisSupervisor
 
     public override async Task RunAsync()
     {
-        if (_guard is null)
-            await base.RunAsync();
-        else
-            await await Task.WhenAny(Pod.RunInBackground(_guard.RunAsync), base.RunAsync());
+        Task[] loops = _guard is null ? [base.RunAsync()] : [Pod.RunInBackground(_guard.RunAsync), base.RunAsync()];
+        var closer = new StuckClientCloser(Pod, Server).RunAsync();
+
+        // Only the closer may end without a failure.
+        await await Task.WhenAny([.. loops, closer]);
+        await await Task.WhenAny(loops);
     }
 
     public override async Task<AgentReply> AnswerAsync(AgentCall call)

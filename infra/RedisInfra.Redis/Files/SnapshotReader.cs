@@ -41,12 +41,22 @@ internal sealed class SnapshotReader
     /// <exception cref="EndOfStreamException">The file is incomplete.</exception>
     public static IEnumerable<SnapshotKey> ReadKeys(Stream file) => new SnapshotReader(file).ReadRecords();
 
-    /// <summary>The number of keys in a file; null if this reader can't list them all.</summary>
-    public static long? CountKeys(Stream file)
+    /// <summary>
+    /// The numbers of all keys, and of keys without a TTL, by database. Null if this reader can't list all keys.
+    /// </summary>
+    public static Dictionary<int, (long All, long Persistent)>? CountKeys(Stream file)
     {
         try
         {
-            return ReadKeys(file).LongCount();
+            file.Position = 0;
+            Dictionary<int, (long All, long Persistent)> counts = [];
+            foreach (var key in ReadKeys(file))
+            {
+                var (all, persistent) = counts.GetValueOrDefault(key.Database);
+                counts[key.Database] = (all + 1, persistent + (key.Expiry == SnapshotKey.NoExpiry ? 1 : 0));
+            }
+
+            return counts;
         }
         catch (Exception exception) when (exception is FormatException or EndOfStreamException)
         {

@@ -17,6 +17,12 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
 
     private const int FirstValkeyFormat = 80;
 
+    /// <summary>
+    /// In Valkey 9.0 and 9.1, a client hangs for good if its pipeline of more than 16 kB is held back by a pause
+    /// (valkey-io/valkey, pull request 4531).
+    /// </summary>
+    public bool HangsPausedPipelines => this is { IsValkey: true, Major: 9, Minor: <= 1 };
+
     /// <summary>The format (RDB_VERSION) of the server's files, full synchronizations and dumps.</summary>
     public int Format => IsValkey ? ValkeyFormat : RedisFormat;
 

@@ -182,17 +182,41 @@ public sealed class CutTests : BackupTest
         }
     }
 
+    /// <summary>Keys are deleted all the time, so the snapshot has fewer keys than the master had before.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Backup_OfOneShard_PausesNoWrite_AndCanBeRestored(int replicas)
+    {
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, replicas, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "DEBUG POPULATE 1000");
+        await servers.SendAsync(replicas, "CONFIG SET repl-diskless-sync-delay 3");
+
+        var backup = pod.BackUpAsync();
+        await servers.UntilAsync(replicas, _ => pod.Log.Contains("the snapshot comes from"));
+        for (var key = 0; !backup.IsCompleted && key < 900; key++)
+        {
+            await servers.SendAsync(0, $"DEL key:{key}");
+            await Task.Delay(20, Token);
+        }
+
+        await pod.PassesAsync(await backup);
+        Assert.DoesNotContain("client|pause", (await servers.SendAsync(0, "INFO commandstats")).Text);
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
     public async Task Backup_SnapshotBeginsAfterThePause_Fails(int replicas)
     {
-        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, replicas, Token);
+        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicas, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(replicas, "CONFIG SET repl-diskless-sync-delay 2");
+        foreach (var server in Enumerable.Range(0, 3 * (replicas + 1)))
+            await servers.SendAsync(server, "CONFIG SET repl-diskless-sync-delay 2");
         pod.Settings = pod.Settings with { Timeout = TimeSpan.FromSeconds(5) };
 
-        await WhileWritingAsync(servers, 1, () => pod.FailsAsync(BackupLayout.RunCommand, "RI7001 "));
+        await WhileWritingAsync(servers, 3, () => pod.FailsAsync(BackupLayout.RunCommand, "RI7001 "));
 
         Assert.Contains("began after the pause", pod.Log);
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
@@ -201,7 +225,7 @@ public sealed class CutTests : BackupTest
     [Fact]
     public async Task Backup_DuringThePauseOfAHandover_DoesNotEndIt()
     {
-        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, shards: 2, replicas: 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "CLIENT PAUSE 600000 WRITE");
         var write = RedisCli.RunAsync(Token, "-p", $"{servers[0].Port}", "SET", "a", "1");

@@ -44,7 +44,7 @@ public sealed class KindSwitchoverTests : SetTest
         var call = new AgentCall.SwitchOver(replica.Address);
         await Set.UntilAsync(async () => (await master.CallAsync(call, Set.Deadline)).Outcome == AgentOutcome.Done);
 
-        LocalPod.End(master.Agent);
+        Signals.KillGroup(master.Agent!);
         await Assert.ThrowsAsync<SocketException>(
             async () => await master.ConnectAsync(PodLayout.ServerPort, Set.Deadline));
         await master.StartAgentAsync(Set.Deadline);

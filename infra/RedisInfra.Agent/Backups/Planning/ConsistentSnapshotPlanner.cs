@@ -10,7 +10,8 @@ namespace RedisInfra.Agent.Backups.Planning;
 /// <summary>
 /// A consistent snapshot has the data of every shard from the same moment. All masters are paused and read twice, and
 /// then the snapshots begin. No clock is trusted: the readings prove that there was a moment without writes, and the
-/// offset in each snapshot proves that it is from that moment. See docs/adr/0028-backups.md.
+/// offset in each snapshot proves that it is from that moment. A single snapshot is from one moment anyway, so a
+/// deployment with one shard isn't paused. See docs/adr/0028-backups.md.
 /// </summary>
 public static class ConsistentSnapshotPlanner
 {
@@ -62,12 +63,29 @@ public static class ConsistentSnapshotPlanner
             .Select(pair => $"{pair.First.Server} didn't stay paused"),
     ];
 
-    /// <summary>Whether the source has exactly the data of its paused master.</summary>
-    public static bool HasCaughtUp(SnapshotShard shard) =>
-        shard.Source.ReplicationId == shard.Master.ReplicationId && HasNoWrite(shard.Master, shard.Source.Offset);
+    /// <summary>Whether the source has all writes of its master's reading, and no later write during a pause.</summary>
+    public static bool HasCaughtUp(SnapshotShard shard)
+    {
+        var (master, source) = shard;
+        var hasAllWrites = shard.IsPaused ? HasNoWrite(master, source.Offset) : source.Offset >= master.Offset;
+        return source.ReplicationId == master.ReplicationId && hasAllWrites;
+    }
+
+    /// <summary>Whether a snapshot has every write that a master without a pause had at the backup's start.</summary>
+    /// <inheritdoc cref="IsOfCut" path="/param"/>
+    public static bool HasEarlierWrites(ServerReading master, SnapshotHead head, ServerReading after)
+    {
+        if (!master.IsMaster)
+            return false;
+
+        // A master that has never had a replica makes the snapshot itself, and gets a new replication id with it.
+        if (master.Info.Number("repl_backlog_active") == 0)
+            return after.IsMaster && after.Info.Text("run_id") == master.Info.Text("run_id");
+        return head.ReplicationId == master.ReplicationId && head.Offset >= master.Offset;
+    }
 
     /// <summary>Whether a snapshot has exactly the data of the paused master.</summary>
-    /// <param name="master">Its second reading.</param>
+    /// <param name="master">Its last reading before the snapshot.</param>
     /// <param name="head">The start of the snapshot.</param>
     /// <param name="after">The master after the snapshot has begun.</param>
     public static bool IsOfCut(ServerReading master, SnapshotHead head, ServerReading after)

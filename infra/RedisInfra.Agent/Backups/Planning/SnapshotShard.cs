@@ -5,12 +5,29 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Agent.Backups.Planning;
 
 /// <summary>A shard in a consistent snapshot.</summary>
-/// <param name="Master">The shard's master, which is paused.</param>
+/// <param name="Master">The shard's master.</param>
 /// <param name="Source">The server that writes the snapshot: a replica, or the master if it has none.</param>
 public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
 {
+    /// <summary>Whether the master's writes are paused, so that the snapshot has exactly the master's keys.</summary>
+    public bool IsPaused { get; init; } = true;
+
     /// <summary>Describes the snapshot of this shard.</summary>
-    public BackupFile Describe(string name, Stream snapshot) =>
+    public BackupFile Describe(string name, Stream snapshot)
+    {
+        var file = DescribeByReadings(name, snapshot);
+        if (IsPaused || SnapshotReader.CountKeys(snapshot) is not { } counts)
+            return file;
+        return file with
+        {
+            Keys = counts.Values.Sum(count => count.All),
+            Databases = [.. counts.Keys.Order()],
+            PersistentKeys = counts.Where(database => database.Value.Persistent > 0)
+                .ToDictionary(database => database.Key, database => database.Value.Persistent),
+        };
+    }
+
+    private BackupFile DescribeByReadings(string name, Stream snapshot) =>
         new(name, snapshot.Length, SnapshotFormat.Sha256(snapshot), Master.Info.KeyCount)
         {
             Shard = Master.Server.Shard,

@@ -45,12 +45,8 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     /// <summary>The bytes of writes that wait for the disk.</summary>
     internal long AofBuffer => Info.Number("mem_aof_buffer");
 
-    /// <summary>
-    /// In Valkey 9.0 and 9.1, a client hangs for good if its pipeline of more than 16 kB is held back by a pause
-    /// (valkey-io/valkey, pull request 4531).
-    /// </summary>
-    internal bool DoesPauseHangPipelines =>
-        ServerVersion.Parse(ServerVersion.TextOf(Info)) is { IsValkey: true, Major: 9, Minor: <= 1 };
+    /// <inheritdoc cref="ServerVersion.HangsPausedPipelines"/>
+    internal bool DoesPauseHangPipelines => ServerVersion.Parse(ServerVersion.TextOf(Info)).HangsPausedPipelines;
 
     /// <summary>Whether writes are paused. Only Valkey reports that.</summary>
     internal bool IsPaused => Info.Text("paused_actions") is not ("" or "none");

@@ -26,7 +26,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
         + " +multi +discard +function|load +function|delete +client|pause +memory|purge +eval_ro"
-        + $" +publish &{PodLayout.RefreshChannel}";
+        + $" +client|list +client|kill +publish &{PodLayout.RefreshChannel}";
 
     /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";
@@ -66,9 +66,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
         ServerKind.Member =>
-            $"{ServerRules} +replicaof +failover +replconf +acl|users +client|kill +exists %R~redisinfra:*",
+            $"{ServerRules} +replicaof +failover +replconf +acl|users +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
-            + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|list",
+            + " +cluster|failover +cluster|saveconfig +cluster|setslot",
         _ => ServerRules,
     };
 

@@ -6,7 +6,7 @@ namespace RedisInfra.Contract.Backups.Format;
 /// <param name="Name">The file's name in the folder of its backup. An encrypted file has ".bin" after it.</param>
 /// <param name="Bytes">The file's size before encryption.</param>
 /// <param name="Sha256">The file's checksum before encryption, in lowercase hex.</param>
-/// <param name="Keys">The keys that the master had in all databases.</param>
+/// <param name="Keys">The keys in all databases.</param>
 public sealed record BackupFile(string Name, long Bytes, string Sha256, long Keys)
 {
     /// <summary>The declared name of the shard.</summary>
