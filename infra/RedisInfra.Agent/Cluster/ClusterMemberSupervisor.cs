@@ -37,6 +37,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterRoleWatch _watch;
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
+    private readonly NewMemberJoiner _joiner;
     private readonly CopyWatcher _copy;
     private readonly ElectionGuard _elections;
     private State _state;
@@ -53,6 +54,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _watch = new ClusterRoleWatch(Files, Server);
         _responder = new ClusterResponder(Files, Server, _roles, _watch, () => _state.StatusWithoutServer, Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions);
+        _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyWatcher(Files, Server, _peers);
         _elections = new ElectionGuard(Files, Server);
     }
@@ -64,7 +66,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             var status = base.Status;
             if (status.IsReady && _state.IsUndeclared is true)
                 return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
-            if (status.IsReady && _copy.Problem is { } problem)
+            if (status.IsReady && (_joiner.Problem ?? _copy.Problem) is { } problem)
                 return status with { IsReady = false, Reason = problem };
             return status;
         }
@@ -273,7 +275,12 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
         if (!replies[2].IsError)
-            await _watch.StepAsync(info, InfoText.Parse(replies[2].Text));
+        {
+            var cluster = InfoText.Parse(replies[2].Text);
+            await _watch.StepAsync(info, cluster);
+            await _joiner.StepAsync(info, cluster);
+        }
+
         if (await IsUndeclaredAsync())
             return isSwitchingOver;
         if (info.Text("master_link_status") != "down")
@@ -282,7 +289,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             _clusterFiles.SaveReplicationId(info.Text("master_replid"));
         }
 
-        var hasJustLostLink = await _copy.StepAsync(info);
+        var hasJustLostLink = await _copy.StepAsync(info, _joiner.AwaitsRole);
         await _elections.StepAsync(info);
         return hasJustLostLink || isSwitchingOver;
     }

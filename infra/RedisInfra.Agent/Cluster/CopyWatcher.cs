@@ -41,12 +41,13 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
     };
 
     /// <param name="replication">The server's answer to INFO replication.</param>
+    /// <param name="awaitsRole">Whether the member is new. An update needs it ready before it makes it a copy.</param>
     /// <returns>Whether the link was lost less than a second ago.</returns>
-    public async Task<bool> StepAsync(InfoText replication)
+    public async Task<bool> StepAsync(InfoText replication, bool awaitsRole)
     {
         var linkProblem = ObserveLink(replication);
         string? roleProblem = null;
-        if (NeedsNodes(replication))
+        if (!awaitsRole && NeedsNodes(replication))
         {
             // The pod must become unready even if one of the next commands fails.
             _state = _state with { Problem = linkProblem ?? _state.Problem };

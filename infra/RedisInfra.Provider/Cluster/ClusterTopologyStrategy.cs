@@ -80,6 +80,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         plan switch
         {
             FormationResult.Steps => (true, []),
+            // A rollback of a scale-out finds the new pods in the cluster. The Drain shows how they leave.
+            FormationResult.Refused when HasOnlyOwnPodsUndeclared(observed) => (false, []),
             FormationResult.Refused refused => (false, refused.Diagnostics),
             // The slots are uneven if they were moved by hand, or by a change that was rolled back halfway. An adopted
             // cluster isn't rebalanced, unless a declared shard has no slots.
@@ -88,6 +90,18 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
                 existing.Differences.Where(difference => !IsUnevenSlots(difference))),
             _ => (false, []),
         };
+
+    /// <summary>Whether the cluster has undeclared members, and all of them are pods of this deployment.</summary>
+    private static bool HasOnlyOwnPodsUndeclared(ObservedCluster observed)
+    {
+        var domains = observed.Live.Select(view => DomainOf(view.Self.Hostname)).OfType<string>().ToHashSet();
+        var undeclared = observed.Live.SelectMany(view => view.Peers)
+            .Where(peer => !peer.IsFailing && observed.ById(peer.Id) is null)
+            .ToList();
+        return undeclared.Count > 0 && undeclared.All(peer => domains.Contains(DomainOf(peer.Hostname) ?? ""));
+
+        static string? DomainOf(string? host) => host?.Split('.', 2) is [_, var domain] ? domain : null;
+    }
 
     /// <summary>With a balance by bytes, uneven numbers of slots are intended.</summary>
     private static IEnumerable<Diagnostic> DifferencesFor(ClusterSpec spec, IEnumerable<Diagnostic> differences) =>
