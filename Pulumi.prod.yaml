@@ -18,11 +18,7 @@ config:
       # Clients must use TLS. The deployment gets its own CA, which is in the binding Secrets.
       tls: {}
       # The application logs in with the Secret orders-binding-app, and can't run FLUSHALL or CONFIG.
-      users:
-        - name: app
-          rules: >-
-            ~* &* +@read +@write +@connection +@transaction +@pubsub -@dangerous -@scripting
-            +info +cluster|info +cluster|nodes +cluster|slots +cluster|shards
+      users: [ { name: app } ]
       defaultUser: false
       # The preview fails if the Prometheus operator isn't there to watch it.
       monitoring: { required: true }

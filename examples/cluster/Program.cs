@@ -11,6 +11,9 @@ return await Deployment.RunAsync(() =>
         ReplicasPerShard = config.RequireInt32("replicasPerShard"),
         Storage = new RedisStorage.Claims { Size = Quantity.Parse(config.Require("storage")) },
         Resources = new RedisResourcesArgs { Memory = Quantity.Parse(config.Require("memory")) },
+        // The outputs and the binding Secret are for this user, who can't run FLUSHALL or CONFIG.
+        Users = [new RedisUserArgs { Name = "app" }],
+        DefaultUser = false,
     });
     return new Dictionary<string, object?>
     {

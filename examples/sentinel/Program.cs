@@ -11,6 +11,9 @@ return await Deployment.RunAsync(() =>
     {
         Namespace = sessions.Metadata.Apply(metadata => metadata.Name),
         ReplicasPerShard = 2,
+        // The outputs and the binding Secret are for this user, who can't run FLUSHALL or CONFIG.
+        Users = [new RedisUserArgs { Name = "app" }],
+        DefaultUser = false,
         // The applications are in another namespace.
         Clients = [new RedisClientArgs { Namespace = "default" }],
         Monitoring = new MonitoringArgs(),
@@ -20,7 +23,7 @@ return await Deployment.RunAsync(() =>
     // Clients that don't know Sentinel use the endpoint: it always leads to the master.
     _ = new ConfigMap("sessions-address", new ConfigMapArgs
     {
-        Data = { ["REDIS_HOST"] = redis.Endpoint, ["REDIS_PASSWORD_SECRET"] = redis.AuthSecretName },
+        Data = { ["REDIS_HOST"] = redis.Endpoint, ["REDIS_BINDING_SECRET"] = redis.BindingSecretName },
     });
     return new Dictionary<string, object?> { ["endpoint"] = redis.Endpoint };
 });

@@ -8,6 +8,8 @@ return await Deployment.RunAsync(() =>
     {
         Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(5) },
         Persistence = RedisPersistence.Both(AofSync.Always),
+        // The application logs in with the Secret queue-binding-app, and can't run FLUSHALL or CONFIG.
+        Users = [new RedisUserArgs { Name = "app" }],
     });
     return new Dictionary<string, object?> { ["endpoint"] = queue.Endpoint };
 });

@@ -14,9 +14,11 @@ public sealed class RedisUserArgs : ResourceArgs
 
     /// <summary>The permissions of the user, as rules of ACL SETUSER. The user has no other permissions.</summary>
     /// <value>
-    /// For example "~app:* +@read +@write -@dangerous": +@write alone includes FLUSHALL. No passwords and no quotes.
+    /// For example "~app:* +@read +@connection"; no passwords and no quotes. Unless set, what applications need: all
+    /// keys and channels, transactions and scripts, but no FLUSHALL, CONFIG or FUNCTION. At Sentinels, only finding the
+    /// master.
     /// </value>
-    public required Input<string> Rules { get; set; }
+    public Input<string>? Rules { get; set; }
 
     /// <summary>The password. It is always treated as a secret.</summary>
     /// <value>16 or more characters, printable ASCII without space and comma; 32 random characters unless set.</value>

@@ -47,7 +47,9 @@ internal sealed record RedisUsers(
 
     private static Output<string> LineOf(RedisUserArgs user, Output<string> password, bool ofSentinels)
     {
-        var rules = user.Rules.Apply(declared => ofSentinels ? declared : $"{declared} {RefreshSelector}");
+        var rules = ofSentinels
+            ? (user.Rules ?? ServerUsers.OpenSentinelRules).ToOutput()
+            : (user.Rules ?? ServerUsers.ApplicationRules).Apply(own => $"{own} {RefreshSelector}");
         return Output.Tuple(rules, password, Inputs.Text(user.PreviousPassword))
             .Apply(parts => UserLines.Format(user.Name, rules: parts.Item1, parts.Item2, parts.Item3));
     }

@@ -19,6 +19,13 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
     /// </summary>
     private const string OpenRules = "~* &* +@all -@admin +role";
 
+    /// <summary>
+    /// What a declared user may do unless it has rules. Libraries and frameworks send INFO, ROLE, KEYS and SORT, which
+    /// Redis counts as dangerous. RedisInfra keeps its records in functions, and SCRIPT DEBUG can block a server.
+    /// </summary>
+    public const string ApplicationRules =
+        "~* &* +@all -@admin -@dangerous +info +role +keys +sort +sort_ro -function -script|debug";
+
     private const string AllRules = "~* &* +@all";
 
     /// <summary>
@@ -28,9 +35,9 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
     private const string TakeoverRules = $"{AllRules} -sync -psync -replicaof -slaveof";
 
     /// <summary>
-    /// What clients may do at Sentinels without a password: only find the servers and follow failovers.
+    /// What clients may do at Sentinels without a password or rules: only find the servers and follow failovers.
     /// </summary>
-    private const string OpenSentinelRules = "&* +@connection +@pubsub -@dangerous -publish +info +role"
+    public const string OpenSentinelRules = "&* +@connection +@pubsub -@dangerous -publish +info +role"
         + " +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves"
         + " +sentinel|sentinels";
 
@@ -56,7 +63,9 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
     /// <summary>The commands that each user may run. This has no passwords and no keys, so it isn't secret.</summary>
     public static Output<Dictionary<string, CommandRules>> DescribePermissions(RedisServerArgs args)
     {
-        var users = args.Users.Select(user => user.Rules.Apply(rules => (user.Name, Rules: rules))).ToList();
+        var users = args.Users
+            .Select(user => (user.Rules ?? ApplicationRules).Apply(rules => (user.Name, Rules: rules)))
+            .ToList();
         if (args.DefaultUser && args.Password is { } declared)
             users.Add(declared.Apply(password => (Default, password is "" ? OpenRules : AllRules)));
         var permissions = Output.All(users)

@@ -61,10 +61,11 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
 
     /// <summary>Declares the Secret, and returns its name.</summary>
     /// <param name="scope">The component's scope.</param>
+    /// <param name="connectionString">This binding as a connection string for StackExchange.Redis.</param>
     /// <param name="served">
     /// The resources that must be ready first, so that the Secret never has a password that the servers refuse.
     /// </param>
-    public Output<string> Declare(RedisScope scope, Resource[] served)
+    public Output<string> Declare(RedisScope scope, Output<string> connectionString, Resource[] served)
     {
         var name = scope.ChildName(Role);
         if (!HasSecret)
@@ -78,6 +79,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
             ["port"] = $"{Port}",
             ["password"] = Password,
             ["uri"] = UriIn(scope.Namespace, tls is not null),
+            ["connectionString"] = connectionString,
             ["ssl"] = tls is null ? "false" : "true",
         };
         if (User is not null)

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -35,6 +36,19 @@ internal static class UserRules
             passwords.Check($"{argument}.Password", user.Password);
             passwords.Check($"{argument}.PreviousPassword", user.PreviousPassword);
             violations.Check(user.Rules, rules => CheckRules($"{argument}.Rules", rules, syntax, violations));
+        }
+    }
+
+    /// <summary>Warns about users of servers whose transactions would be applied although they seem to fail.</summary>
+    public static void Warn(string field, IEnumerable<RedisUserArgs> users, Violations violations)
+    {
+        foreach (var user in users)
+        {
+            violations.Check(user.Rules, rules =>
+            {
+                if (CommandRules.Parse(rules).AllowsWritesWithoutTransactions)
+                    violations.Add(ArgumentErrors.NoTransactions, $"{field}[\"{user.Name}\"].Rules");
+            });
         }
     }
 
@@ -77,7 +91,12 @@ internal static class UserRules
 
         var words = UserLines.Words(rules);
         if (words.Length == 0)
-            violations.AddMissing(argument, "A user without ACL rules has no permissions.", "Add rules.");
+        {
+            violations.AddMissing(
+                argument, "A user with empty ACL rules has no permissions.",
+                "Add rules, or leave `Rules` out to get the default.");
+        }
+
         CheckWords(argument, words, syntax, violations);
     }
 

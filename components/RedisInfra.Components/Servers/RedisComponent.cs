@@ -64,7 +64,7 @@ public abstract class RedisComponent : ComponentResource
 
     /// <summary>
     /// The name of a Secret with these values, for envFrom or a Service Binding. Its keys are type, provider, host,
-    /// port, username, password, uri, ssl and certificates.
+    /// port, username, password, uri, connectionString, ssl and certificates.
     /// </summary>
     [Output("bindingSecretName")]
     public Output<string> BindingSecretName { get; private set; } = null!;
@@ -98,15 +98,23 @@ public abstract class RedisComponent : ComponentResource
         User = Namespace.Apply(_ => first.User);
         Password = first.Password.After(Namespace).Apply(text => text is "" ? null : text);
         Uri = first.UriIn(Namespace, tls is not null);
-        ConnectionString = scope.Credentials.ConnectionString(auth, Endpoint.Apply(endpoint => endpoint + options));
+        ConnectionString = ConnectionStringOf(first).After(Namespace);
         CaCertificate = ServerTls.CaCertificateOf(tls, Namespace);
         AuthSecretName = Namespace.Apply(_ => auth.SecretName);
 
-        var secrets = Output.All(bindings.Select(binding => binding.Declare(scope, lastSteps)).ToList());
+        var secrets = Output.All(
+            bindings.Select(binding => binding.Declare(scope, ConnectionStringOf(binding), lastSteps)).ToList());
         BindingSecretName = secrets.Apply(names => names[0]);
         BindingSecretNames = secrets.Apply(names => bindings
             .Zip(names, (binding, secret) => (UserOrPool: binding.Name, Secret: secret))
             .Where(entry => entry.UserOrPool is not null)
             .ToImmutableDictionary(entry => entry.UserOrPool!, entry => entry.Secret));
+
+        Output<string> ConnectionStringOf(ServiceBinding binding)
+        {
+            var user = binding.User is ServerUsers.Default ? null : binding.User;
+            var endpoint = binding.HostIn(scope.Namespace).Apply(host => $"{host}:{binding.Port}{options}");
+            return scope.Credentials.ConnectionString(auth with { User = user, Password = binding.Password }, endpoint);
+        }
     }
 }

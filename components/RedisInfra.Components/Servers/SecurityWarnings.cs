@@ -23,6 +23,7 @@ internal static class SecurityWarnings
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
         passwords.WarnOfUsers(nameof(args.Users), args.Users);
+        UserRules.Warn(nameof(args.Users), args.Users, violations);
         if (checksImage)
             OfImage("Image", args.Image, violations);
         return violations;

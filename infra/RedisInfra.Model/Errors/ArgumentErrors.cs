@@ -168,4 +168,11 @@ public static class ArgumentErrors
         Remedy: "Use 16 or more characters as soon as everything that uses the password can change it: see "
             + "docs/how-to/existing-passwords.md#change-it-later.",
         Severity.Warning);
+
+    public static readonly DiagnosticDescriptor NoTransactions = new(
+        "RI2396",
+        Text: "The rules allow writes, but not MULTI and EXEC.",
+        Cause: "Redis then applies a transaction's commands one by one, while the client reports it as discarded.",
+        Remedy: "Add +@transaction, or leave `Rules` out to get the default for applications.",
+        Severity.Warning);
 }

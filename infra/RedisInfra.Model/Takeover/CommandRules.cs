@@ -4,8 +4,25 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Selectors">The user's own rules, and then the rules of each of its selectors: "+@all -@admin".</param>
 public sealed record CommandRules(IReadOnlyList<string> Selectors)
 {
+    private static readonly (string Command, string Category)[] s_usualWrites =
+    [
+        ("set", "string"), ("incr", "string"), ("del", "keyspace"), ("hset", "hash"), ("lpush", "list"),
+        ("rpush", "list"), ("sadd", "set"), ("zadd", "sortedset"), ("xadd", "stream"),
+    ];
+
     /// <summary>Whether no command is denied, whichever categories it has.</summary>
     internal bool AllowsAll => Selectors.Any(rules => rules.Split(' ')[^1] == "+@all");
+
+    /// <summary>Whether the user may change keys, but MULTI or EXEC is refused.</summary>
+    public bool AllowsWritesWithoutTransactions
+    {
+        get
+        {
+            var allowsWrites = s_usualWrites.Any(write => Allows(write.Command, ["write", write.Category]));
+            var allowsMulti = Allows("multi", ["transaction", "fast"]);
+            return allowsWrites && !(allowsMulti && Allows("exec", ["transaction", "slow"]));
+        }
+    }
 
     /// <summary>Reads rules in the notation of ACL SETUSER.</summary>
     public static CommandRules Parse(string rules)

@@ -13,7 +13,7 @@ public sealed class OverviewTests : ProjectFixture
     private const string Storage = "storage: { claims: { size: 100Mi } }";
 
     /// <summary>The rules of docs/how-to/users.md. The default user is off, so applications need these.</summary>
-    private const string AppRules = "~app:* &app.* +@read +@write +@connection -@dangerous -@scripting";
+    private const string AppRules = "~app:* &app.* +@read +@write +@connection +@transaction -@dangerous -@scripting";
     private const string ClusterRules = "+cluster|nodes +cluster|slots +cluster|shards";
 
     [LabFact]

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
-using System.Text.RegularExpressions;
 using Redis.Tests.Ring;
 using Redis.Tests.Servers;
 using RedisInfra.Cli.Common;
+using RedisInfra.Components;
 using RedisInfra.Provider.Security;
 using RedisInfra.Redis.Ring;
 
@@ -67,19 +67,27 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
         var (now, validity) = (TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
         var authority = CertificateMaker.CreateCa("orders", now, validity);
         var server = CertificateMaker.CreateServer(authority, [Host], now, validity);
-        File.WriteAllText($"{_folder}/ca.pem", Binding["certificates"] = authority.Certificate);
+        File.WriteAllText($"{_folder}/ca.pem", authority.Certificate);
+
+        // While a CA is being replaced, the binding has two of the same name, and the servers may use either.
+        var former = CertificateMaker.CreateCa("orders", now, validity);
+        Binding["certificates"] = $"{former.Certificate}\n{authority.Certificate}";
         File.WriteAllText($"{_folder}/cert.pem", server.Certificate);
         File.WriteAllText($"{_folder}/cert.pem.key", server.PrivateKey);
     }
 
-    /// <summary>Clients get only the rights that docs/how-to/users.md gives them.</summary>
-    private static string Rules(string pattern) => Regex
-        .Match(File.ReadAllText(Path.Combine(Repository.Root, "docs", "how-to", "users.md")), pattern)
-        .Groups[1].Value.ReplaceLineEndings(" ");
+    /// <summary>Clients get the default rules, which docs/how-to/users.md must show.</summary>
+    private static string DocumentedRules()
+    {
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "how-to", "users.md"));
+        Assert.Contains($"    {ServerUsers.ApplicationRules}\n", page);
+        return ServerUsers.ApplicationRules;
+    }
 
     private Task<int> ServerAsync(string more = "") => StartAsync(hasTls, $"""
         requirepass password-of-default
-        user app on >{Password} {Rules("rules: \"(.+)\"")} {more}
+        user app on >{Password} {DocumentedRules()} {RedisUsers.RefreshSelector}
+        {more}
         """);
 
     private async Task<int> ClusterAsync()
@@ -88,7 +96,6 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
         for (var shard = 0; shard < 3; shard++)
         {
             ports.Add(await ServerAsync($"""
-                {Rules("also need `(.+?)`")}
                 cluster-enabled yes
                 cluster-announce-hostname {Host}
                 cluster-preferred-endpoint-type {(hasTls ? "hostname" : "ip")}
@@ -109,7 +116,7 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
     {
         var port = await StartAsync(hasTls, $"""
             requirepass password-of-default
-            user app on >{SentinelPassword} {Rules("rules: >-([^`]+)")}
+            user app on >{SentinelPassword} {ServerUsers.OpenSentinelRules}
             sentinel resolve-hostnames yes
             sentinel announce-hostnames yes
             sentinel monitor orders {Host} {await ServerAsync()} 1

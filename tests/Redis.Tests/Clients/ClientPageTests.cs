@@ -73,7 +73,7 @@ public sealed class ClientPageTests : IDisposable
     private async Task RunAsync(BoundServers servers, params string[] command)
     {
         var lines = new List<string>();
-        string[] variables = [.. servers.Binding.Select(key => $"REDIS_{key.Key}={key.Value}")];
+        string[] variables = [.. servers.Binding.Select(key => $"REDIS__{key.Key}={key.Value}")];
         var exit = await Child.RunAsync(
             "env", [.. command[..2], .. variables, "timeout", "40", .. command[2..]], lines.Add, _deadline.Token);
         Assert.True(exit == 0, $"{command[^1]}\n{string.Join('\n', lines.Take(40))}");
@@ -88,14 +88,14 @@ public sealed class ClientPageTests : IDisposable
         try
         {
             foreach (var (key, value) in servers.Binding)
-                Environment.SetEnvironmentVariable($"REDIS_{key}", value);
+                Environment.SetEnvironmentVariable($"REDIS__{key}", value);
             await Task.Run(() => Assembly.Load(image.ToArray()).EntryPoint!.Invoke(null, [Array.Empty<string>()]))
                 .WaitAsync(_deadline.Token);
         }
         finally
         {
             foreach (var key in servers.Binding.Keys)
-                Environment.SetEnvironmentVariable($"REDIS_{key}", null);
+                Environment.SetEnvironmentVariable($"REDIS__{key}", null);
         }
     }
 }

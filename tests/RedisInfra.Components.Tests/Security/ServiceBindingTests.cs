@@ -37,6 +37,24 @@ public sealed class ServiceBindingTests
         var keys = KeysOf(run, names["app"]);
         Assert.Equal($"rediss://app:{Escaped}2@cache.default.svc:6380", keys["uri"]);
         Assert.Equal("true", keys["ssl"]);
+        Assert.Equal(
+            $"cache.default.svc:6380,ssl=true,checkCertificateRevocation=false,user=app,password={Password}2",
+            keys["connectionString"]);
+    }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("~* +@read", false)]
+    [InlineData("~* +@read +@write +@transaction", false)]
+    [InlineData("~* +@read +@write +@connection -@dangerous", true)]
+    [InlineData("~* +incr +multi", true)]
+    public async Task Warnings_UserMayWriteWithoutTransactions_SayThat(string? rules, bool warns)
+    {
+        var user = new RedisUserArgs { Name = "app", Rules = rules is null ? null : (Input<string>)rules };
+
+        var warnings = await SecurityWarnings.Check(new RedisStandaloneArgs { Users = [user] }, new("a")).AllAsync();
+
+        Assert.Equal(warns, warnings.Any(warning => warning.Code == "RI2396"));
     }
 
     [Fact]
