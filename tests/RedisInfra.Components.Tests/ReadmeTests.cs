@@ -47,6 +47,7 @@ public sealed partial class ReadmeTests
         {
             Shards = 3,
             Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(2) },
+            Users = [new() { Name = "app" }], // Your application logs in with the Secret orders-binding-app.
         });
         return new Dictionary<string, object?> { ["endpoint"] = orders.Endpoint };
         // Up to here.

@@ -26,4 +26,12 @@ internal sealed class GeneratedCertificate(
     /// <summary>The private key of the CA as PEM.</summary>
     [Output("caPrivateKey"), Secret]
     public Output<string> CaPrivateKey { get; private set; } = null!;
+
+    /// <summary>The certificate of the next revision's CA as PEM; empty if there is none.</summary>
+    [Output("nextCaCertificate")]
+    public Output<string> NextCaCertificate { get; private set; } = null!;
+
+    /// <summary>The private key of that CA as PEM; empty if there is none.</summary>
+    [Output("nextCaPrivateKey"), Secret]
+    public Output<string> NextCaPrivateKey { get; private set; } = null!;
 }

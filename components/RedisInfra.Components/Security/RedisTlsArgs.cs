@@ -65,9 +65,17 @@ public sealed class RedisTlsArgs : ResourceArgs
 
     /// <summary>
     /// Any string. When it changes, the component gets a new CA and a new certificate, for example because a key has
-    /// leaked.
+    /// leaked. That locks applications out, unless <see cref="NextRevision"/> has prepared the CA.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? Revision { get; set; }
+
+    /// <summary>
+    /// The next value of <see cref="Revision"/>. Its CA is created now, and added to the CAs that applications get.
+    /// Restart the applications, and then set <see cref="Revision"/> to this value.
+    /// </summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public Input<string>? NextRevision { get; set; }
 }

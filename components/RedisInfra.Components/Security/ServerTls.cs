@@ -11,7 +11,7 @@ namespace RedisInfra.Components;
 /// The Secret with the certificate; null if the component has generated its own certificate.
 /// </param>
 /// <param name="OwnCertificate">The component's own certificate; null if it is in a Secret.</param>
-/// <param name="CaCertificate">The CA as PEM; null if only the Secret has it.</param>
+/// <param name="CaCertificate">The CAs that clients must trust, as PEM; null if only the Secret has them.</param>
 internal sealed record ServerTls(
     ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? OwnCertificate, Output<string>? CaCertificate)
 {
@@ -64,14 +64,22 @@ internal sealed record ServerTls(
     private static ServerTls Generate(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var days = args.ValidityDays?.ToOutput() ?? Output.Create(ValidityDays);
-        var spec = Output.Tuple(scope.Namespace, names, days, Inputs.OrNull(args.Revision?.ToOutput())).Apply(values =>
+        var revision = Inputs.OrNull(args.Revision?.ToOutput());
+        var nextRevision = Inputs.OrNull(args.NextRevision?.ToOutput());
+        var spec = Output.Tuple(scope.Namespace, names, days, revision, nextRevision).Apply(values =>
         {
-            var (ns, allNames, validityDays, revision) = values;
-            return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, validityDays) { Revision = revision };
+            var (ns, allNames, validityDays, current, next) = values;
+            return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, validityDays)
+            {
+                Revision = current,
+                NextRevision = next == current ? null : next,
+            };
         });
         var generated = new GeneratedCertificate(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
-        return new ServerTls(ServerPorts.With(args), Secret: null, generated, generated.CaCertificate);
+        var trusted = Output.Tuple(generated.CaCertificate, generated.NextCaCertificate)
+            .Apply(cas => string.IsNullOrEmpty(cas.Item2) ? cas.Item1 : $"{cas.Item1}\n{cas.Item2}");
+        return new ServerTls(ServerPorts.With(args), Secret: null, generated, trusted);
     }
 
     /// <summary>A certificate from cert-manager.</summary>

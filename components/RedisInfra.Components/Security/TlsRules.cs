@@ -28,9 +28,13 @@ internal static class TlsRules
                 AddIneffective("ValidityDays", "Tls.Secret", violations);
         }
 
-        if (tls is { Revision: not null, Secret: not null } or { Revision: not null, Issuer: not null })
-            AddIneffective("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", violations);
-        if (tls is { ClientCertificates: true, Secret: null, Issuer: null })
+        var hasOwnCa = tls is { Secret: null, Issuer: null };
+        var source = tls.Secret is null ? "Tls.Issuer" : "Tls.Secret";
+        if (!hasOwnCa && tls.Revision is not null)
+            AddIneffective("Revision", source, violations);
+        if (!hasOwnCa && tls.NextRevision is not null)
+            AddIneffective("NextRevision", source, violations);
+        if (hasOwnCa && tls.ClientCertificates)
         {
             violations.AddConflict(
                 "Tls.ClientCertificates", "neither `Tls.Secret` nor `Tls.Issuer` is set",

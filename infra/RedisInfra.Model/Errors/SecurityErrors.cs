@@ -38,6 +38,7 @@ public static class SecurityErrors
         Text: "The CA of a deployment expires within a year, or before a new certificate would. Once it has expired, "
             + "this is an error.",
         Cause: "No certificate is valid after its CA has expired.",
-        Remedy: "To replace the CA, set tls.revision to a new string, run up, and give the applications the new CA.",
+        Remedy: "To replace the CA, set tls.nextRevision to a new string, run up, and restart the applications. Then "
+            + "set tls.revision to that string, and run up again.",
         Severity.Warning);
 }

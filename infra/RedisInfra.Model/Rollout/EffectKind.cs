@@ -12,6 +12,9 @@ public enum EffectKind
     /// <summary>Data moves, is restored, or stays behind on volumes that are kept.</summary>
     Data,
 
+    /// <summary>Applications can't connect until they have a new password or trust a new CA.</summary>
+    Lockout,
+
     /// <summary>All pods of a deployment stop.</summary>
     Stop,
 

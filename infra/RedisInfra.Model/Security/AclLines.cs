@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Pods;
+
 namespace RedisInfra.Model.Security;
 
 /// <summary>Lines of redis.conf for ACL users: "user NAME reset on #DIGEST RULES", or "user NAME reset off".</summary>
@@ -17,6 +19,23 @@ public static class AclLines
         foreach (var (name, line) in Read(desired))
             lines.Add(before.Remove(name, out var former) ? Both(former, line) : line);
         return Text(lines.Concat(before.Values));
+    }
+
+    /// <summary>
+    /// The users of applications whose current password, which is the first in the old line, isn't accepted any more.
+    /// </summary>
+    public static IEnumerable<string> LockedOut(string old, string desired)
+    {
+        var after = Read(desired);
+        foreach (var (name, line) in Read(old))
+        {
+            if (name.StartsWith(PodLayout.SystemUserPrefix, StringComparison.Ordinal))
+                continue;
+            var accepted = after.GetValueOrDefault(name, []);
+            var current = line.FirstOrDefault(IsPassword);
+            if (current is not null && !accepted.Contains(current) && !accepted.Contains(NoPassword))
+                yield return name;
+        }
     }
 
     /// <summary>The lines whose rules are new, without passwords.</summary>

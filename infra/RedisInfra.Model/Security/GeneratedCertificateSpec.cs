@@ -10,4 +10,7 @@ public sealed record GeneratedCertificateSpec(string Name, ImmutableArray<string
 {
     /// <summary>Any string. When it changes, the CA and the certificate are replaced.</summary>
     public string? Revision { get; init; }
+
+    /// <summary>A later <see cref="Revision"/>, whose CA is created in advance for applications to trust.</summary>
+    public string? NextRevision { get; init; }
 }

@@ -116,7 +116,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect(inputs?.Spec.Desired);
 
     /// <summary>A new deployment has no data that could move.</summary>
-    protected override Task PreviewUnknownUpdateAsync(Urn urn) =>
+    protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
         log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)

@@ -16,10 +16,13 @@ internal static class CertificateCopy
     /// <summary>The output with the revision for which the CA was created.</summary>
     public const string Revision = "revision";
 
+    /// <summary>The output with the revision for which the next CA was created.</summary>
+    public const string NextRevision = "nextRevision";
+
     private const string Declared = "declared";
 
     private static readonly string[] s_outputs =
-        [Revision, .. ObjectSchema.For<Components.GeneratedCertificate>().Outputs];
+        [Revision, NextRevision, .. ObjectSchema.For<Components.GeneratedCertificate>().Outputs];
 
     public static string Serialize(GeneratedCertificateSpec spec, PropertyBag outputs)
     {

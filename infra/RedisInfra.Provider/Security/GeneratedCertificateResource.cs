@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
@@ -32,6 +33,8 @@ internal sealed class GeneratedCertificateResource(
     /// <summary>The warning about an expiring CA begins at least this many days in advance.</summary>
     private const int NoticeDays = 365;
 
+    private static readonly KeyPair s_noCa = new("", "");
+
     public override DiffResponse Diff(DiffRequest request)
     {
         var diff = base.Diff(request);
@@ -58,17 +61,33 @@ internal sealed class GeneratedCertificateResource(
         return lacksCopy;
     }
 
-    /// <summary>Reports if the update keeps a CA that has expired or expires soon.</summary>
+    /// <summary>Reports if the update replaces the CA, or keeps a CA that has expired or expires soon.</summary>
     protected override async Task PreviewAsync(
         Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
+        // If outputs that stay were unknown, the preview would show a change of each Secret that contains them.
+        var spec = change.Inputs.Spec;
+        var ca = FindCa(change, spec.Revision);
+        if (ca is not null)
+            change.Outputs["caCertificate"] = new PropertyValue(ca.Certificate);
+        if ((spec.NextRevision is null ? s_noCa : FindCa(change, spec.NextRevision)) is { } next)
+            change.Outputs["nextCaCertificate"] = new PropertyValue(next.Certificate);
+        if (ca is null && !change.IsNew)
+        {
+            await log.WarnAsync(
+                change.Urn, EffectKind.Lockout,
+                "the CA is replaced, so applications are locked out until they restart with the new CA; to avoid that, "
+                + "set tls.nextRevision first");
+        }
+
         if (!KeepsCa(change))
             return;
+        if (KeepsCertificate(change))
+        {
+            change.Outputs["certificate"] = change.OldOutputs["certificate"];
+            change.Outputs["privateKey"] = change.OldOutputs["privateKey"];
+        }
 
-        // If outputs that stay were unknown, the preview would show a change of each Secret that contains them.
-        string[] kept = KeepsCertificate(change) ? ["caCertificate", "certificate", "privateKey"] : ["caCertificate"];
-        foreach (var name in kept)
-            change.Outputs[name] = change.OldOutputs[name];
         foreach (var finding in CheckCaExpiry(change.Inputs.Spec, change.OldOutputs))
         {
             if (finding.Severity == Severity.Error)
@@ -87,25 +106,33 @@ internal sealed class GeneratedCertificateResource(
         var old = change.OldOutputs;
         var now = environment.Time.GetUtcNow();
         var caValidity = TimeSpan.FromDays(Math.Max(CaDays, MinCertificatesPerCa * inputs.Spec.ValidityDays));
-        var ca = KeepsCa(change)
-            ? new KeyPair(Text(old, "caCertificate"), Text(old, "caPrivateKey"))
-            : CertificateMaker.CreateCa($"{inputs.Spec.Name} CA", now, caValidity);
+        var ca = FindOrCreateCa(inputs.Spec.Revision);
+        var nextCa = inputs.Spec.NextRevision is { } next ? FindOrCreateCa(next) : s_noCa;
         var server = KeepsCa(change) && KeepsCertificate(change)
             ? new KeyPair(Text(old, "certificate"), Text(old, "privateKey"))
             : CertificateMaker.CreateServer(ca, inputs.Spec.Names, now, TimeSpan.FromDays(inputs.Spec.ValidityDays));
-        if (inputs.Spec.Revision is { } revision)
-        {
-            var isSecret = PropertyValues.HasSecret(inputs.Bag[SpecJson.InputName]);
-            change.Outputs[CertificateCopy.Revision] = new PropertyValue(revision).WithSecret(isSecret);
-        }
+        KeepRevision(CertificateCopy.Revision, inputs.Spec.Revision);
+        KeepRevision(CertificateCopy.NextRevision, inputs.Spec.NextRevision);
         change.Outputs["certificate"] = new PropertyValue(server.Certificate);
         change.Outputs["privateKey"] = new PropertyValue(server.PrivateKey).WithSecret(true);
         change.Outputs["caCertificate"] = new PropertyValue(ca.Certificate);
         change.Outputs["caPrivateKey"] = new PropertyValue(ca.PrivateKey).WithSecret(true);
+        change.Outputs["nextCaCertificate"] = new PropertyValue(nextCa.Certificate);
+        change.Outputs["nextCaPrivateKey"] = new PropertyValue(nextCa.PrivateKey).WithSecret(true);
         if (inputs.KubernetesOrNull is { } settings)
         {
             var text = CertificateCopy.Serialize(inputs.Spec, change.Outputs.ToImmutableDictionary());
             await copies.KeepAsync(settings, CertificateCopy.Key, text, cancellationToken);
+        }
+
+        KeyPair FindOrCreateCa(string? revision) =>
+            FindCa(change, revision) ?? CertificateMaker.CreateCa($"{inputs.Spec.Name} CA", now, caValidity);
+
+        void KeepRevision(string output, string? revision)
+        {
+            var isSecret = PropertyValues.HasSecret(inputs.Bag[SpecJson.InputName]);
+            if (revision is not null)
+                change.Outputs[output] = new PropertyValue(revision).WithSecret(isSecret);
         }
     }
 
@@ -118,6 +145,16 @@ internal sealed class GeneratedCertificateResource(
         Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         inputs.KubernetesOrNull is { } settings
             ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
+
+    /// <summary>The current or the next CA, if it was created for this revision; otherwise null.</summary>
+    private static KeyPair? FindCa(Change<Inputs<GeneratedCertificateSpec>> change, string? revision)
+    {
+        var old = change.OldOutputs;
+        if (!change.IsNew && old.Text(CertificateCopy.Revision) == revision)
+            return new(Text(old, "caCertificate"), Text(old, "caPrivateKey"));
+        var isPrepared = revision is not null && old.Text(CertificateCopy.NextRevision) == revision;
+        return isPrepared ? new(Text(old, "nextCaCertificate"), Text(old, "nextCaPrivateKey")) : null;
+    }
 
     private static bool KeepsCa(Change<Inputs<GeneratedCertificateSpec>> change) => !change.IsNew
         && change.OldOutputs.Text(CertificateCopy.Revision) == change.Inputs.Spec.Revision;

@@ -56,7 +56,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect(inputs?.Spec);
 
     /// <summary>A new deployment has no data that could move.</summary>
-    protected override Task PreviewUnknownUpdateAsync(Urn urn) =>
+    protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
         log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)

@@ -36,7 +36,8 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     protected virtual Task PreviewUnknownAsync(Urn urn) => Task.CompletedTask;
 
     /// <summary>Does the same as <see cref="PreviewUnknownAsync"/> for a resource that exists already.</summary>
-    protected virtual Task PreviewUnknownUpdateAsync(Urn urn) => PreviewUnknownAsync(urn);
+    protected virtual Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
+        PreviewUnknownAsync(urn);
 
     protected abstract Task RunAsync(Change<TInputs> change, CancellationToken cancellationToken);
 
@@ -197,7 +198,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         var outputs = OutputsOf(bag, inputs);
         if (inputs is null)
         {
-            await (oldBag.IsEmpty ? PreviewUnknownAsync(urn) : PreviewUnknownUpdateAsync(urn));
+            await (oldBag.IsEmpty ? PreviewUnknownAsync(urn) : PreviewUnknownUpdateAsync(urn, bag, oldBag));
             return ("", outputs);
         }
 

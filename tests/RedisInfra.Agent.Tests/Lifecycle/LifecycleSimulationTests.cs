@@ -82,14 +82,20 @@ public sealed class LifecycleSimulationTests(ITestOutputHelper output)
     [Fact]
     public void Growth_OntoTheFolderOfADestroyedPool_OnlyLosesKeysWithoutTheGuards()
     {
-        Grow(Guards.None);
-        Grow(Guards.Folders);
-
-        Assert.True(IsAboutAKey(Assert.Throws<SimulationFailure>(() => Grow(Guards.Folders | Guards.Membership))));
-
-        static void Grow(Guards blinded)
+        List<SimulationFailure> failures = [];
+        foreach (var seed in Enumerable.Range(1, 5))
         {
-            var world = new LifecycleWorld(seed: 1, s_pool) { Blinded = blinded, HasLatePods = false };
+            Grow(seed, Guards.None);
+            Grow(seed, Guards.Folders);
+            failures.Add(Assert.Throws<SimulationFailure>(() => Grow(seed, Guards.Folders | Guards.Membership)));
+        }
+
+        // With some seeds, the simulation notices that two rings are in use before a client misses a key.
+        Assert.Contains(failures, IsAboutAKey);
+
+        static void Grow(int seed, Guards blinded)
+        {
+            var world = new LifecycleWorld(seed, s_pool) { Blinded = blinded, HasLatePods = false };
             var person = new Person(world);
             world.Run(StoryAsync, limitMs: 600_000);
 

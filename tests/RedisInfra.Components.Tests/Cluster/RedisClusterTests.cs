@@ -114,7 +114,7 @@ public sealed class RedisClusterTests
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["cache-auth.stringData.password", "cache-binding.files.password"],
+            ["cache-auth.stringData.password", "cache-binding.files.connectionString", "cache-binding.files.password"],
             places.Where(path => !path.EndsWith("-password.initial") && path != "cache-binding.files.uri"));
     }
 

@@ -59,6 +59,7 @@ internal static class ArgsChanges
         ["Names"] = new() { Names = { "cache.example.com" } },
         ["ValidityDays"] = new() { ValidityDays = 90 },
         ["Revision"] = new() { Revision = "2" },
+        ["NextRevision"] = new() { NextRevision = "2" },
     };
 
     private static readonly Dictionary<string, Action<ComponentArgs>> s_components = new()

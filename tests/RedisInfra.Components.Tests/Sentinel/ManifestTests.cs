@@ -39,14 +39,15 @@ public sealed class ManifestTests
     [Fact]
     public async Task Users_OfBoth_HaveOnePasswordInTwoSecrets_AndPodsHaveDigestsOnly()
     {
+        const string Refresh = RedisUsers.RefreshSelector;
         var run = await RunAsync(Variants.Args("everything"));
 
         var set = SetOf(run);
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-users")["app"]);
         Assert.Equal(Variants.UserPassword, DataOf(run, "cache-sentinel-users")["app"]);
         Assert.Equal(
-            UserLines.Format("app", "~app:* &app.* +@all -@dangerous", Variants.UserPassword)
-            + UserLines.Format("web", "~web:* +@read +@write", RecordingMocks.GeneratedPassword),
+            UserLines.Format("app", $"~app:* &app.* +@all -@dangerous {Refresh}", Variants.UserPassword)
+            + UserLines.Format("web", $"~web:* +@read +@write {Refresh}", RecordingMocks.GeneratedPassword),
             string.Concat(UsersOf(run).Split('\n').Where(line => line.Contains(" app ") || line.Contains(" web "))
                 .Select(line => line + "\n")));
         Assert.DoesNotContain(

@@ -71,7 +71,7 @@ public sealed class SlipTests
             .Order(StringComparer.Ordinal);
         Assert.Equal(
             ["cache-access.files.password", "cache-auth.stringData.password",
-                "cache-binding-alpha.files.password"],
+                "cache-binding-alpha.files.connectionString", "cache-binding-alpha.files.password"],
             places);
         Assert.DoesNotContain("redis_auth", ProxyRun.ConfigOf(run), StringComparison.Ordinal);
     }

@@ -39,4 +39,16 @@ public sealed class AclLinesTests
     [InlineData("user a reset on #1 +get\n", "", "")]
     public void NewRules_AreThoseThatAServerHasNotSeen_WithoutPasswords(string old, string desired, string expected) =>
         Assert.Equal(expected, AclLines.NewRules(old + Other, Other + desired));
+
+    [Theory]
+    [InlineData("app reset on #old", "app reset on #new", true)]
+    [InlineData("app reset on #old", "other reset on #old", true)]
+    [InlineData("app reset on #old", "app reset off", true)]
+    [InlineData("app reset on nopass", "app reset on #new", true)]
+    [InlineData("app reset on #old", "app reset on #new #old", false)]
+    [InlineData("app reset on #new #old", "app reset on #new", false)]
+    [InlineData("app reset off", "app reset on #new", false)]
+    [InlineData("redisinfra-admin reset on #old", "redisinfra-admin reset on #new", false)]
+    public void LockedOut_TheCurrentPasswordIsRevoked_NamesTheUser(string old, string desired, bool isLockedOut) =>
+        Assert.Equal(isLockedOut ? ["app"] : [], AclLines.LockedOut($"user {old}\n", $"user {desired}\n"));
 }

@@ -71,6 +71,34 @@ public sealed class GeneratedCertificateTests
     }
 
     [Fact]
+    public async Task Up_ARevisionThatWasPrepared_UsesTheCaThatApplicationsAlreadyTrust()
+    {
+        await UpAsync(90);
+        var certificate = Text("certificate");
+        await UpAsync(90, next: "2");
+        var prepared = Text("nextCaCertificate");
+        await UpAsync(90, name: "other", next: "2");
+        await UpAsync(90, revision: "2");
+
+        Assert.NotEqual(certificate, Text("certificate"));
+        Assert.True(IsTrustedBy(prepared));
+        Assert.Equal("", Text("nextCaCertificate"));
+        Assert.Empty(_engine.Lines);
+    }
+
+    [Fact]
+    public async Task Up_AnotherRevisionThanWasPrepared_WarnsOfTheLockout()
+    {
+        await UpAsync(90, next: "2");
+        var prepared = Text("nextCaCertificate");
+
+        await UpAsync(90, revision: "leaked");
+
+        Assert.False(IsTrustedBy(prepared));
+        Assert.EndsWith("[effect: lockout]", _engine.Lines.First().Message);
+    }
+
+    [Fact]
     public async Task Up_ValidityBeyondTheAuthority_PreviewAndUpWarn()
     {
         await UpAsync(90);
@@ -113,7 +141,7 @@ public sealed class GeneratedCertificateTests
         Assert.StartsWith("RI4646 ", error.Message);
         Assert.False(IsTrustedBy(authority));
         Assert.True(IsTrustedBy(Text("caCertificate")));
-        Assert.Empty(_engine.Lines);
+        Assert.All(_engine.Lines, line => Assert.EndsWith("[effect: lockout]", line.Message));
     }
 
     [Theory]
@@ -145,9 +173,10 @@ public sealed class GeneratedCertificateTests
     }
 
     /// <summary>Does what an engine does, and returns whether something has changed.</summary>
-    private async Task<bool> UpAsync(int days, string name = "cache", string revision = "1")
+    private async Task<bool> UpAsync(int days, string name = "cache", string revision = "1", string? next = null)
     {
         var spec = new GeneratedCertificateSpec("prod/cache", [name], days) { Revision = revision };
+        spec = spec with { NextRevision = next };
         var inputs = Bags.Declare(spec).Remove("kubernetes");
         if (_outputs.IsEmpty)
         {

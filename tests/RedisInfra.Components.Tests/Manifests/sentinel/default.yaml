@@ -318,6 +318,7 @@ spec:
 ---
 # PodFiles cache-binding
 files:
+  connectionString: cache.default.svc:6379,password=(the password)
   host: cache.default.svc
   masterName: cache
   password: (the password)
@@ -475,6 +476,11 @@ files:
 
     frontend write
         bind "${any}:6379" v4v6
+        tcp-request inspect-delay 700
+        tcp-request content accept if { var(proc.master) -m int 1 } { srv_is_up(master/cache-0) }
+        tcp-request content accept if { var(proc.master) -m int 2 } { srv_is_up(master/cache-1) }
+        tcp-request content accept if { var(proc.master) -m int 3 } { srv_is_up(master/cache-2) }
+        tcp-request content accept if WAIT_END
         default_backend master
 
     frontend read
@@ -491,6 +497,11 @@ files:
     # weight 0, only use-server chooses. A second try could reach a former master after its restart.
     backend master
         retries 0
+        tcp-request inspect-delay 1200
+        tcp-request content accept if { var(proc.master) -m int 1 } { srv_is_up(master/cache-0) }
+        tcp-request content accept if { var(proc.master) -m int 2 } { srv_is_up(master/cache-1) }
+        tcp-request content accept if { var(proc.master) -m int 3 } { srv_is_up(master/cache-2) }
+        tcp-request content accept if WAIT_END
         option tcp-check
         tcp-check connect addr 127.0.0.1 port srv_id,sub(proc.master),not,iif(8404,1)
         default-server check weight 0 inter 100ms fastinter 50ms fall 4 on-marked-down shutdown-sessions
