@@ -14,7 +14,7 @@ public class WaitingTests
         "Redis/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
         "Admin/Takeover/SourceSurveyor", "Admin/Takeover/ClientDisconnector", "Agent/Sentinel/SetMemberSupervisor",
         "Admin/Takeover/RemainingClients", "Provider/Takeover/KubernetesSite", "Redis/Resp/StreamedWord",
-        "Admin/Top/LoadMeter",
+        "Admin/Top/LoadMeter", "Agent/Servers/LocalServer",
 
         // Throttling.
         "Admin/Cluster/Migration/LatencyWatch", "Admin/Cluster/Migration/MoveContext",
@@ -26,7 +26,7 @@ public class WaitingTests
         // The beat of a loop that runs as long as other work does.
         "Admin/Cluster/Migration/ProgressWatchdog", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
         "Cli/Cluster/Moving/PauseSwitch", "Kubernetes/Backups/BackupJob", "Provider/EngineWatch",
-        "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatch",
+        "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatch", "Agent/Servers/StuckClientCloser",
 
         // A task races against a timer.
         "Admin/Takeover/TakeoverSwitch", "Agent/Sentinel/SetPeer", "Cli.Common/Child",

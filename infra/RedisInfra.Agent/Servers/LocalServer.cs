@@ -12,6 +12,9 @@ namespace RedisInfra.Agent.Servers;
 /// <summary>The agent's one connection to the server in its pod.</summary>
 internal sealed class LocalServer(ServerFiles files)
 {
+    private const int RefreshMessages = 4;
+
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_asideTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>A question times out after 5 s. If it takes this long, the agent itself was held up.</summary>
@@ -154,7 +157,15 @@ internal sealed class LocalServer(ServerFiles files)
     /// Tells StackExchange.Redis that roles have changed. Its version 2 would otherwise treat a new master as a replica
     /// for up to a minute. A pause of writes holds this command back, so it gets a connection of its own.
     /// </summary>
-    public Task AskClientsToRefreshAsync() => SendAsideAsync($"PUBLISH {PodLayout.RefreshChannel} *");
+    public async Task AskClientsToRefreshAsync()
+    {
+        // The library ignores the message while it is refreshing for another reason, such as a redirection.
+        for (var sent = 0; sent < RefreshMessages; sent++)
+        {
+            await SendAsideAsync($"PUBLISH {PodLayout.RefreshChannel} *");
+            await Task.Delay(s_refreshInterval, _pod.Time);
+        }
+    }
 
     /// <summary>Whether a line of CLIENT LIST matches.</summary>
     /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
