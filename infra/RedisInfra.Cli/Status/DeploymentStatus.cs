@@ -88,7 +88,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         DeployedComponent deployment, Declaration declaration, Observation observation)
     {
         var health = DeploymentHealth.Evaluate(declaration, observation);
-        var findings = FindUnfinished(deployment).Concat(health.Findings);
+        var findings = FindUnfinished(deployment).Concat(UnfinishedRestarts.Find(observation))
+            .Concat(health.Findings);
         return health with { Findings = DeploymentHealth.Combine(findings).Findings };
     }
 

@@ -130,8 +130,13 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
             Kinds.Node, name: null, async deadline => pending = await client.Outages.FindPendingAsync(own, deadline),
             cancellationToken);
         var awaited = pending.ToDictionary(pod => pod.Name, pod => pod.Node);
-        var observed = Pods.Select(ObservedModels.FromPod);
-        return [.. observed.Select(pod => pod with { AwaitedNode = awaited.GetValueOrDefault(pod.Name) })];
+        return [.. Pods.Select(Observe)];
+
+        ObservedPod Observe(V1Pod pod) => ObservedModels.FromPod(pod) with
+        {
+            AwaitedNode = awaited.GetValueOrDefault(pod.Name()),
+            IsOutdated = Find<V1StatefulSet>(StuckPods.SetOf(pod) ?? "") is { } set && StuckPods.IsOutdated(pod, set),
+        };
     }
 
     private static IEnumerable<string> KindsToList(Declaration declaration)

@@ -39,6 +39,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     public bool IsTerminating { get; init; }
 
+    /// <summary>Whether the pod's StatefulSet has a newer pod template than the pod.</summary>
+    public bool IsOutdated { get; init; }
+
     /// <summary>Whether it is an old pod that a takeover keeps from running.</summary>
     public bool IsStopped { get; init; }
 
