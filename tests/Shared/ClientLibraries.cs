@@ -6,7 +6,7 @@ namespace RedisInfra.Tests;
 /// <summary>Clients of other languages. The first test that needs one installs it in the lab's folder.</summary>
 internal static class ClientLibraries
 {
-    private const string Ioredis = "ioredis@6.2.0", NodeRedis = "redis@6.4.0", RedisPy = "7.4.0";
+    public const string Ioredis = "ioredis@6.2.0", NodeRedis = "redis@6.4.0", RedisPy = "7.4.0";
 
     private static readonly SemaphoreSlim s_one = new(1);
 
@@ -33,7 +33,8 @@ internal static class ClientLibraries
         return $"{folder}/bin/python";
     }
 
-    private static async Task InstallAsync(string folder, string[][] commands, CancellationToken cancellationToken)
+    /// <summary>Runs the commands, unless they have filled the folder before.</summary>
+    public static async Task InstallAsync(string folder, string[][] commands, CancellationToken cancellationToken)
     {
         var whole = Path.Combine(folder, "whole");
         await s_one.WaitAsync(cancellationToken);

@@ -5,7 +5,7 @@ using Spectre.Console;
 namespace RedisInfra.Bench.Commands;
 
 /// <summary>
-/// <c>redisinfra bench create | rebalance | size | ring | pool | backup | takeover | idle | plan</c>.
+/// <c>redisinfra bench create | rebalance | size | ring | pool | backup | takeover | idle | clients | plan</c>.
 /// </summary>
 internal static class BenchCommand
 {
@@ -23,6 +23,7 @@ internal static class BenchCommand
         bench.Add(BackupBenchCommand.Create(console));
         bench.Add(TakeoverBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));
+        bench.Add(ClientBenchCommand.Create(console));
         bench.Add(Planning(console));
         return bench;
     }

@@ -32,13 +32,9 @@ internal sealed class ClientApp : IAsyncDisposable
     {
         _project = project;
         application ??= ["dotnet", Path.Combine(AppContext.BaseDirectory, "Client.dll"), Keys, $"{pause}"];
-        string[] command = isOutside
+        var command = isOutside
             ? ["nsenter", "--net=/run/netns/k8s-outside", .. application]
-            :
-            [
-                "unshare", "--mount", "sh", "-euc", InsideScript, "sh", project.Namespace,
-                Path.Combine(_folder, "resolv.conf"), .. application,
-            ];
+            : Inside(project, _folder, application);
         _process = Process.Start(new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardInput = true,
@@ -47,6 +43,13 @@ internal sealed class ClientApp : IAsyncDisposable
     }
 
     private string CaFile => Path.Combine(_folder, "ca.crt");
+
+    /// <summary>Wraps a command so that it resolves names like a pod. It writes a file into the folder.</summary>
+    public static string[] Inside(CliProject project, string folder, string[] command) =>
+    [
+        "unshare", "--mount", "sh", "-euc", InsideScript, "sh", project.Namespace, Path.Combine(folder, "resolv.conf"),
+        .. command,
+    ];
 
     /// <summary>Outside of the Kubernetes cluster: it only reaches node ports and load balancers.</summary>
     public static Task<ClientApp> OutsideAsync(CliProject project, string name, TimeSpan pause = default) =>

@@ -1,0 +1,59 @@
+using System.Globalization;
+using RedisInfra.Cli.Common;
+
+namespace Kubernetes.Tests.Clients;
+
+/// <summary>The results of one journey: a row for each application, and a column for each operation.</summary>
+internal sealed class ClientTable
+{
+    private static readonly TimeSpan s_goal = TimeSpan.FromSeconds(2);
+
+    private readonly List<(string Operation, string Application, Experience Experience)> _cells = [];
+    private readonly Dictionary<string, (int Lost, int Doubled)> _writes = [];
+
+    public int Lost => _writes.Values.Sum(writes => writes.Lost);
+
+    /// <summary>An operation with several steps is added once for each step.</summary>
+    public void Add(string operation, string application, Experience experience) =>
+        _cells.Add((operation, application, experience));
+
+    public void AddWrites(string application, int lost, int doubled) => _writes[application] = (lost, doubled);
+
+    public override string ToString()
+    {
+        var operations = _cells.Select(cell => cell.Operation).Distinct().ToList();
+        string[] header = ["client", .. operations, "lost", "doubled", "exits"];
+        List<string> lines = [Row(header), $"|{string.Concat(header.Select(_ => "---|"))}"];
+        foreach (var application in _cells.GroupBy(cell => cell.Application))
+        {
+            var cells = application.GroupBy(cell => cell.Operation, cell => cell.Experience).Select(Format);
+            var (lost, doubled) = _writes[application.Key];
+            var exits = application.Sum(cell => cell.Experience.Exits);
+            lines.Add(Row([application.Key, .. cells, $"{lost}", $"{doubled}", $"{exits}"]));
+        }
+
+        return string.Join('\n', lines);
+    }
+
+    /// <summary>Replaces what the page has between the markers of this journey.</summary>
+    public async Task WriteToPageAsync(string journey)
+    {
+        var file = Path.Combine(Repository.Root, "docs/explanation/benchmarks.md");
+        var page = await File.ReadAllTextAsync(file);
+        var marker = $"<!-- bench clients: {journey} -->";
+        var start = page.IndexOf(marker, StringComparison.Ordinal);
+        Assert.True(start >= 0, $"{file} lacks {marker}");
+        var end = page.IndexOf("<!-- end -->", start, StringComparison.Ordinal);
+        await File.WriteAllTextAsync(file, $"{page[..start]}{marker}\n\n{this}\n\n{page[end..]}");
+    }
+
+    private static string Format(IEnumerable<Experience> steps)
+    {
+        var errors = steps.Sum(step => step.Errors.Count);
+        var stall = steps.Max(step => step.Stall);
+        var cell = string.Create(CultureInfo.InvariantCulture, $"{errors}/{stall.TotalSeconds:0.0}");
+        return errors > 0 || stall > s_goal ? $"**{cell}**" : cell;
+    }
+
+    private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
+}
