@@ -25,7 +25,7 @@ internal sealed class ClientLockout(ServerFiles files, LocalServer server)
     /// <summary>The time since the lockout began, or since this agent started.</summary>
     public TimeSpan Age => _pod.Time.GetElapsedTime(_begunAt);
 
-    /// <summary>Stops listening for new connections, and closes those of applications.</summary>
+    /// <summary>Stops listening for new connections, and disconnects the applications.</summary>
     public async Task BeginAsync()
     {
         _begunAt = _pod.Time.GetTimestamp();
