@@ -95,6 +95,7 @@ public sealed class EmptyMemberTests : SetTest
         // As a master that was cut off, and hasn't restarted.
         await Set.AskAsync(Third, "REPLICAOF", "NO", "ONE");
         await Third.UntilLoggedAsync("has replaced this member", Set.Deadline);
+        await Set.UntilAsync(async () => (await Set.AskAsync(Third, "ROLE")).StartsWith("slave")); // It listens again.
         Assert.Equal("1", await Set.AskAsync(Third, "GET", "key"));
 
         // As the documentation advises.
