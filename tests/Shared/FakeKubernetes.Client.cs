@@ -221,6 +221,17 @@ internal sealed partial class FakeKubernetes
     /// <summary>A connection that takes one request, and then holds the reply.</summary>
     private sealed class AgentTunnel(Func<AgentCall, Task<AgentReply>> answer) : MemoryStream
     {
+        private bool _hasGreeted;
+
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            if (_hasGreeted)
+                return base.ReadAsync(buffer, cancellationToken);
+            _hasGreeted = true;
+            buffer.Span[0] = (byte)'\n';
+            return new(1);
+        }
+
         public override async ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {

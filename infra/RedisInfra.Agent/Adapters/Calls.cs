@@ -12,9 +12,16 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
     private const int MaxRequestBytes = 256 * 1024;
     private static readonly TimeSpan s_mountTimeout = TimeSpan.FromSeconds(5);
 
-    public Task ListenAsync() =>
-        new LineServer(MaxRequestBytes, "\n"u8.ToArray(), async (request, _) => Write(await ReplyAsync(request)))
-            .ListenAsync(pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+    public Task ListenAsync()
+    {
+        var endOfLine = "\n"u8.ToArray();
+        var server = new LineServer(MaxRequestBytes, endOfLine, async (request, _) => Write(await ReplyAsync(request)))
+        {
+            // Callers wait for this empty line before they send their password.
+            Greeting = endOfLine,
+        };
+        return server.ListenAsync(pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+    }
 
     private async Task<AgentReply> ReplyAsync(ReadOnlyMemory<byte> line)
     {

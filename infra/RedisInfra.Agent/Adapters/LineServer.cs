@@ -27,6 +27,9 @@ internal sealed class LineServer(
     /// <summary>The open connections, the oldest first.</summary>
     private readonly List<(IPAddress From, CancellationTokenSource Closing)> _open = [];
 
+    /// <summary>What each connection is sent before its request.</summary>
+    public byte[] Greeting { get; init; } = [];
+
     /// <param name="address">Null for all addresses.</param>
     /// <param name="port">The port.</param>
     public async Task ListenAsync(IPAddress? address, int port)
@@ -75,6 +78,8 @@ internal sealed class LineServer(
         try
         {
             Admit(entry);
+            if (Greeting is not [])
+                await socket.SendAsync(Greeting, closing.Token);
             if (await ReadAsync(socket, maxBytes, end, closing.Token) is not { } request)
                 return;
             closing.CancelAfter(Timeout.InfiniteTimeSpan);

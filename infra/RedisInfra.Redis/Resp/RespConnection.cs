@@ -143,6 +143,10 @@ public sealed class RespConnection : IRedisConnection
     {
         if (_options.Password is { } password)
         {
+            var isPlainTunnel = _options.Tls is null && _stream is not NetworkStream;
+            if (isPlainTunnel)
+                await AwaitServerAsync(cancellationToken);
+
             try
             {
                 await ExecuteAsync(new Login(_options.User, password).Command, cancellationToken);
@@ -156,6 +160,22 @@ public sealed class RespConnection : IRedisConnection
 
         if (_options.Push is not null)
             await ExecuteAsync(RespCommand.Create("HELLO", "3"), cancellationToken);
+    }
+
+    /// <summary>
+    /// A tunnel opens even if nobody listens at its end. Some versions of containerd then write what was sent into the
+    /// node's log, so the password has to wait for an answer.
+    /// </summary>
+    private async Task AwaitServerAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ExecuteAsync(RespCommand.Create("PING"), cancellationToken);
+        }
+        catch (RedisErrorException answer) when (answer.Code is not ("ERR" or "DENIED"))
+        {
+            // NOAUTH is an answer, too. With the other two codes, a server says why it closes the connection.
+        }
     }
 
     private async Task SendAsync(IReadOnlyList<RespCommand> commands, Batch batch, CancellationToken cancellationToken)
