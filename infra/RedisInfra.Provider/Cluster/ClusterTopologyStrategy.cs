@@ -81,7 +81,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         {
             FormationResult.Steps => (true, []),
             // A rollback of a scale-out finds the new pods in the cluster. The Drain shows how they leave.
-            FormationResult.Refused when HasOnlyOwnPodsUndeclared(observed) => (false, []),
+            FormationResult.Refused refused when HasOnlyOwnPodsUndeclared(observed) => (
+                false, refused.Diagnostics.Where(refusal => !refusal.Is(ClusterErrors.UndeclaredMember))),
             FormationResult.Refused refused => (false, refused.Diagnostics),
             // The slots are uneven if they were moved by hand, or by a change that was rolled back halfway. An adopted
             // cluster isn't rebalanced, unless a declared shard has no slots.

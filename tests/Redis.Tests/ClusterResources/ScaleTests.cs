@@ -211,6 +211,26 @@ public sealed partial class ScaleTests : IAsyncLifetime
         Assert.Contains("RI3011", refused.Message);
     }
 
+    /// <summary>The Drain removes the pods of a scale-out that is rolled back, but nobody else's servers.</summary>
+    [Theory]
+    [InlineData("cache-nodes", false)]
+    [InlineData("elsewhere", true)]
+    public async Task Diff_UndeclaredMembers_OnlyWarnsOfForeignOnes(string domain, bool warns)
+    {
+        await using var nodes = _servers.Connect();
+        foreach (var member in _servers.Members)
+        {
+            var host = $"{member.Name}.{(member.Shard == 3 ? domain : "cache-nodes")}";
+            var announce = RespCommand.Create("CONFIG", "SET", "cluster-announce-hostname", host);
+            await nodes.ExecuteAsync(member, [announce], _deadline.Token);
+        }
+        await UpAsync(null, Inputs(4, 1));
+
+        await IsDriftAsync(Inputs(3, 1));
+
+        Assert.Equal(warns, _engine.Kept.Any(line => line.Contains("RI3011")));
+    }
+
     private RedisInfraProvider Provider(CancellationToken engineGone, PlanFile? file = null) => new(
         _engine, new ProviderEnvironment(TimeProvider.System, ProviderEnvironment.OpenSharedAsync, engineGone)
         {
