@@ -75,10 +75,7 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
             var path = RestoreFiles.PathOf(index);
             var counting = _streams.ContainsKey(index) ? null : Task.Run(() => CountKeys(path));
             var info = await temporary.LoadAsync(path);
-
-            // For a file that the agent can't read, the manifest may have a count from before the snapshot.
-            var hasExactCount = counting is not null && await counting is not null;
-            if (hasExactCount && info.KeyCount < files.All[index].Keys)
+            if (!files.All[index].IsKeyCountEstimated && info.KeyCount < files.All[index].Keys)
                 throw new DiagnosticException(LoadFailure.LacksKeys(files.All[index], info.KeyCount));
 
             // The agent only relies on its own reading of a file if the server has found as many keys.

@@ -21,7 +21,6 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
     private const int HeadBytes = 1024;
 
     private static readonly TimeSpan s_catchUpWithoutPause = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_catchUpInterval = TimeSpan.FromMilliseconds(1);
 
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
     private readonly ConcurrentBag<IAsyncDisposable> _disposables = [];
@@ -65,8 +64,8 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         var files = planned.Select((_, index) => DisposeLater(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
         await RefuseMovingSlotsAsync(planned);
-        var catchUp = new Wait(
-            "the replicas to catch up", pause ?? s_catchUpWithoutPause, s_catchUpInterval, TimeProvider.System);
+        var catchUpLimit = pause ?? s_catchUpWithoutPause;
+        var catchUp = new Wait("the replicas to catch up", catchUpLimit, catchUpLimit / 100, TimeProvider.System);
         var time = TimeProvider.System.GetUtcNow();
         var masters = pause is null
             ? [await ReadAgainAsync(planned.Single().Master)]

@@ -16,8 +16,10 @@ public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
     public BackupFile Describe(string name, Stream snapshot)
     {
         var file = DescribeByReadings(name, snapshot);
-        if (IsPaused || SnapshotReader.CountKeys(snapshot) is not { } counts)
+        if (IsPaused)
             return file;
+        if (SnapshotReader.CountKeys(snapshot) is not { } counts)
+            return file with { IsKeyCountEstimated = true };
         return file with
         {
             Keys = counts.Values.Sum(count => count.All),

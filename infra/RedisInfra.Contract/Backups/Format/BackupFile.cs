@@ -21,6 +21,9 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
     /// <summary>The first bytes of the file, which name its format, such as "REDIS0012".</summary>
     public string Signature { get; init; } = "";
 
+    /// <summary>Whether the keys were counted shortly before the snapshot, while clients went on writing.</summary>
+    public bool IsKeyCountEstimated { get; init; }
+
     /// <summary>The databases that have keys.</summary>
     public IReadOnlyList<int> Databases { get; init; } = [];
 
