@@ -68,46 +68,32 @@ internal sealed class ClusterResponder(
         }
     }
 
+    /// <summary>As soon as this replica is promoted, opens the slots that its master was migrating.</summary>
     private async Task FinishPromotionAsync(Dictionary<string, string> migrating)
     {
-        await ReopenSlotsAsync(migrating);
         try
         {
-            await WaitForPromotionAsync();
+            var mustReopen = migrating.Count > 0 && !await KnowsOpenSlotsAsync();
+            if (await WaitForPromotionAsync() && mustReopen)
+                await ReopenSlotsAsync(migrating);
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            // The supervisor reports what is wrong with the server.
+            _pod.Log.Write("open", $"the promotion couldn't be followed to its end: {exception.Message}");
         }
 
         wake();
     }
 
-    /// <summary>As soon as this replica is promoted, opens the slots that its master was migrating.</summary>
     private async Task ReopenSlotsAsync(Dictionary<string, string> migrating)
     {
-        try
-        {
-            if (migrating.Count == 0 || await KnowsOpenSlotsAsync())
-                return;
-            var slots = string.Join(',', migrating.Values);
-            var commands = migrating.SelectMany(move => SetSlotCommands(move.Key, move.Value)).ToArray();
-            if (!await WaitForPromotionAsync())
-            {
-                _pod.Log.Write("open", $"the server wasn't promoted, so it doesn't open the slots {slots}");
-                return;
-            }
-
-            var replies = await server.SendManyAsync(commands);
-            var errors = replies.Where(reply => reply.IsError).Select(reply => reply.Text).ToList();
-            _pod.Log.Write("open", errors.Count == 0
-                ? $"its master was moving the slots {slots}"
-                : $"{errors.Count} of the slots {slots} that its master was moving can't be opened: {errors[0]}");
-        }
-        catch (Exception exception) when (Supervisor.IsExpected(exception))
-        {
-            _pod.Log.Write("open", $"the slots that its master was moving can't be opened: {exception.Message}");
-        }
+        var commands = migrating.SelectMany(move => SetSlotCommands(move.Key, move.Value)).ToArray();
+        var replies = await server.SendManyAsync(commands);
+        var errors = replies.Where(reply => reply.IsError).Select(reply => reply.Text).ToList();
+        var slots = string.Join(',', migrating.Values);
+        _pod.Log.Write("open", errors.Count == 0
+            ? $"its master was moving the slots {slots}"
+            : $"{errors.Count} of the slots {slots} that its master was moving can't be opened: {errors[0]}");
     }
 
     private static IEnumerable<RespCommand> SetSlotCommands(string destination, string slots) =>
