@@ -7,7 +7,10 @@ namespace Kubernetes.Tests.Clients;
 /// <param name="Errors">The failures that the library has reported.</param>
 /// <param name="Stall">The longest time for which any lane had no success.</param>
 /// <param name="Exits">How often the process has ended by itself.</param>
-internal sealed record Experience(IReadOnlyList<string> Errors, TimeSpan Stall, int Exits);
+internal sealed record Experience(IReadOnlyList<string> Errors, TimeSpan Stall, int Exits)
+{
+    public string SlowestLane { get; init; } = "";
+}
 
 /// <summary>A running <see cref="BenchClient"/>. Like a pod's container, it is started again when it exits.</summary>
 internal sealed class BenchApplication(CliProject project, BenchClient client, string mode) : IAsyncDisposable
@@ -56,8 +59,8 @@ internal sealed class BenchApplication(CliProject project, BenchClient client, s
     public Experience Between(TimeSpan start, TimeSpan end)
     {
         var errors = _lines.Where(line => !line.IsOk && IsWithin(line.At)).Select(Format);
-        var stall = _lines.GroupBy(line => line.Lane).Max(LongestGap);
-        return new([.. errors], stall, _exits.Count(IsWithin));
+        var slowest = _lines.GroupBy(line => line.Lane).MaxBy(LongestGap)!;
+        return new([.. errors], LongestGap(slowest), _exits.Count(IsWithin)) { SlowestLane = slowest.Key };
 
         bool IsWithin(TimeSpan at) => start <= at && at <= end;
 

@@ -148,6 +148,8 @@ public sealed class ClientBench : ProjectFixture
         {
             var experience = application.Between(start, end);
             _table.Add(operation, application.Name, experience);
+            if (experience.Stall > ClientTable.Goal)
+                log.Add($"  {application.Name}: {experience.SlowestLane} stalled for {experience.Stall:s\\.f} s");
             foreach (var errors in experience.Errors.CountBy(error => string.Concat(error.Take(120))))
                 log.Add($"  {application.Name}, {errors.Value} times: {errors.Key}");
         }

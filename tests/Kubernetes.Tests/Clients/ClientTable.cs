@@ -6,7 +6,7 @@ namespace Kubernetes.Tests.Clients;
 /// <summary>The results of one journey: a row for each application, and a column for each operation.</summary>
 internal sealed class ClientTable
 {
-    private static readonly TimeSpan s_goal = TimeSpan.FromSeconds(2);
+    public static TimeSpan Goal { get; } = TimeSpan.FromSeconds(2);
 
     private readonly List<(string Operation, string Application, Experience Experience)> _cells = [];
     private readonly Dictionary<string, (int Lost, int Doubled)> _writes = [];
@@ -52,7 +52,7 @@ internal sealed class ClientTable
         var errors = steps.Sum(step => step.Errors.Count);
         var stall = steps.Max(step => step.Stall);
         var cell = string.Create(CultureInfo.InvariantCulture, $"{errors}/{stall.TotalSeconds:0.0}");
-        return errors > 0 || stall > s_goal ? $"**{cell}**" : cell;
+        return errors > 0 || stall > Goal ? $"**{cell}**" : cell;
     }
 
     private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
