@@ -27,7 +27,7 @@ internal static class ClusterPod
         };
         var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));
-        return PodBuilder.Template(
-            args.Pod, Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
+        var labels = Labels.WithSeed(Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard));
+        return PodBuilder.Template(args.Pod, labels, config.Annotations(), spec);
     }
 }

@@ -27,8 +27,8 @@ internal static class ClusterServices
     public static Service Client(ClusterScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"), Labels.Selector(scope.Spec.Name),
-            scope.Credentials.Ports.ServicePorts()),
+            scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"),
+            Labels.WithSeed(Labels.Selector(scope.Spec.Name)), scope.Credentials.Ports.ServicePorts()),
         scope.ForClients(dependsOn));
 
     public static void DeclarePolicy(ClusterScope scope)

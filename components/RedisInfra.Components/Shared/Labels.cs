@@ -20,6 +20,12 @@ internal static class Labels
     /// <summary>The key of the label that holds the kind of workload of a single server.</summary>
     public const string Workload = "redisinfra.io/workload";
 
+    /// <summary>
+    /// The key of the label by which the clients' Service selects the members of a Redis Cluster. It is "true", except
+    /// on a pod whose member is leaving.
+    /// </summary>
+    public const string Seed = "redisinfra.io/seed";
+
     private const string Name = "app.kubernetes.io/name";
     private const string Component = "app.kubernetes.io/component";
     private const string ManagedBy = "app.kubernetes.io/managed-by";
@@ -62,6 +68,10 @@ internal static class Labels
             labels[Pool] = pool;
         return labels;
     }
+
+    /// <summary>These labels, and <see cref="Seed"/>.</summary>
+    internal static Dictionary<string, string> WithSeed(Dictionary<string, string> labels) =>
+        new(labels, StringComparer.Ordinal) { [Seed] = "true" };
 
     /// <summary>The labels of an object of the twemproxy pods of <paramref name="instance"/>.</summary>
     internal static Dictionary<string, string> ForTwemproxy(string instance)

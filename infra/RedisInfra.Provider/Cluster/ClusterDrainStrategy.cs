@@ -165,6 +165,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         };
         var target = await ShownMoves.OfDrain(environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
         request = request with { Target = target };
+        var leaving = request.Leaving.Select(member => member.Name);
+        await SeedPods.SetAsync(session.Client, leaving, isSeed: false, cancellationToken);
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)

@@ -220,6 +220,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         await StoppedMove.FinishAsync(
             session.Connections, desired, dead, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
+        await SeedPods.SetAsync(session.Client, inputs.Spec.Pods, isSeed: true, cancellationToken);
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.
         var keepsSlots = change.IsNew && outcome.IsAdopted && !HasEmptyMaster(outcome.Observed);
         RebalanceOutcome? moved = null;

@@ -232,6 +232,10 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         Project.Set("orders.shards", "3");
         await Project.KillUpWhileSlotsMoveAsync("orders-drain", "--skip-preview");
         (await Project.RunAsync("cancel", "--yes")).Succeeded();
+        var seeds = await Project.KubectlAsync(
+            "get", "endpointslices", "-l", "kubernetes.io/service-name=orders", "-o",
+            "jsonpath={..targetRef.name}");
+        Assert.Equal(LiveCluster.Pods, seeds.Split(' ', StringSplitOptions.TrimEntries).Order());
 
         await using var run = Project.Start("up", "--yes");
         (await run.EndAsync(CliProject.Limit)).Succeeded();

@@ -111,7 +111,9 @@ spec:
   - {kind: Secret, name: cache-auth}
   - {kind: Secret, name: cache-binding}
   - {kind: Secret, name: cache-set}
-  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: Service
+    name: cache
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/seed: "true"}
   - {kind: Service, name: cache-0-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-0}}
   - {kind: Service, name: cache-0-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-1}}
   - {kind: Service, name: cache-1-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-0}}
@@ -403,7 +405,7 @@ metadata:
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/seed: "true"}
   type: ClusterIP
 ---
 # ServiceAccount cache-account
@@ -456,6 +458,7 @@ spec:
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: redisinfra
         app.kubernetes.io/name: redis
+        redisinfra.io/seed: "true"
         redisinfra.io/shard: "0"
     spec:
       affinity:
@@ -610,6 +613,7 @@ spec:
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: redisinfra
         app.kubernetes.io/name: redis
+        redisinfra.io/seed: "true"
         redisinfra.io/shard: "1"
     spec:
       affinity:
@@ -764,6 +768,7 @@ spec:
         app.kubernetes.io/instance: cache
         app.kubernetes.io/managed-by: redisinfra
         app.kubernetes.io/name: redis
+        redisinfra.io/seed: "true"
         redisinfra.io/shard: "2"
     spec:
       affinity:

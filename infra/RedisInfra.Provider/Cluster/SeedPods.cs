@@ -1,0 +1,41 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Components;
+using RedisInfra.Kubernetes;
+
+namespace RedisInfra.Provider.Cluster;
+
+/// <summary>
+/// Chooses the pods to which the clients' Service leads. A member that the others have forgotten can't tell a new
+/// client where the slots are: it has been reset, or Redis has dropped the host names of all other members. Its pod
+/// has to stay ready, because an update that takes the member back waits for that.
+/// </summary>
+internal static class SeedPods
+{
+    /// <summary>Takes these pods out of the Service, or puts them back.</summary>
+    /// <remarks>Servers that aren't on Kubernetes have no client, and no Service.</remarks>
+    public static async Task SetAsync(
+        IKubeClient? client, IEnumerable<string> names, bool isSeed, CancellationToken cancellationToken)
+    {
+        if (client is null)
+            return;
+
+        var (value, opposite) = isSeed ? ("true", "false") : ("false", "true");
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["labels"] = new JsonObject { [Labels.Seed] = value } },
+        };
+        var pods = await client.ListAsync<V1Pod>(null, $"{Labels.Seed}={opposite}", cancellationToken);
+        foreach (var name in pods.Select(pod => pod.Name()).Intersect(names))
+        {
+            try
+            {
+                await client.PatchAsync("v1", "Pod", null, name, patch, null, cancellationToken);
+            }
+            catch (KubeException exception) when (exception.IsNotFound)
+            {
+                // The pod has just been deleted.
+            }
+        }
+    }
+}
