@@ -5,7 +5,6 @@ using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
-using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Agent.Cluster;
 
@@ -41,9 +40,9 @@ internal sealed class NewMemberJoiner(ServerFiles files, LocalServer server, Clu
         if (replication.Text("role") != "master" || replication.Replicas.Any())
             AwaitsRole = false;
 
-        var knownSlots = cluster.Number("cluster_slots_assigned");
-        var isAlone = cluster.Number("cluster_known_nodes") == 1 && knownSlots == 0;
-        var isLearningSlots = _step is NewMemberStep.Meet && knownSlots < SlotSet.All.Count;
+        var isAlone = cluster.Number("cluster_known_nodes") == 1 && cluster.Number("cluster_slots_assigned") == 0;
+        var isLearningSlots = _step is NewMemberStep.Meet
+            && !NewMemberPlanner.CanRedirect(await server.ReadNodesAsync());
         if (!isAlone && !isLearningSlots)
             _step = null;
         if (!isAlone || _step is NewMemberStep.AwaitUpdate || _pod.IsLeaving || !files.Cluster.IsDeclared)

@@ -32,6 +32,13 @@ public static class NewMemberPlanner
         return hasPredecessor ? new NewMemberStep.AwaitUpdate() : new NewMemberStep.Meet(cluster.Self!.Ip);
     }
 
+    /// <summary>
+    /// Whether a member can send clients to the owner of every slot. Redis learns the host names later than the slots,
+    /// and redirects to "?" until then.
+    /// </summary>
+    public static bool CanRedirect(NodeTable nodes) =>
+        nodes.Lines.Where(line => line.Hostname is not null).Sum(line => line.Slots.Count) == SlotSet.All.Count;
+
     private static bool HasAllSlots(NodeTable nodes) =>
         nodes.Self is { Ip: not "" } && nodes.Lines.Sum(line => line.Slots.Count) == SlotSet.All.Count;
 }
