@@ -42,8 +42,11 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
         {
             var nodes = await server.ReadNodesAsync();
             var isPromotedSince = nodes.Self is { Master: null } && replication.Text("role") != "master";
+            var wasReplica = events.Role.Role == ServingRole.Replica;
             if (!isPromotedSince && TryRecord(nodes))
                 _explainedReplication = current;
+            if (wasReplica && events.Role.Role == ServingRole.Master)
+                await new ClusterClientCloser(_pod, server).AfterPromotionAsync();
         }
 
         if (!IsRecent(_askedMasterAt))

@@ -23,6 +23,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     private static readonly TimeSpan s_exitTimeout = TimeSpan.FromSeconds(15);
 
     private readonly Pod _pod = files.Pod;
+    private readonly ClusterClientCloser _clients = new(files.Pod, server);
     private readonly TaskCompletionSource _mayStop = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IDisposable? _emptyingAtExit;
     private State _state = new();
@@ -76,7 +77,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
-        await actions.ExecuteAsync(decision, self: self);
+        await ExecuteAsync(decision, self);
         if (decision.Step == NodeStep.PauseWrites)
             await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
         if (decision.Step == NodeStep.Stop)
@@ -107,8 +108,15 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
         if (decision.Step != NodeStep.SwitchOver)
             return new(AgentOutcome.Refused, decision.Reason);
-        await actions.ExecuteAsync(decision, self: self);
+        await ExecuteAsync(decision, self);
         return new(AgentOutcome.Done, decision.Reason);
+    }
+
+    private async Task ExecuteAsync(NodeDecision decision, NodeRecord self)
+    {
+        if (decision.Step == NodeStep.SwitchOver)
+            await _clients.BeforeDemotionAsync();
+        await actions.ExecuteAsync(decision, self: self);
     }
 
     private static List<string> OnlineReplicas(InfoText replication) =>

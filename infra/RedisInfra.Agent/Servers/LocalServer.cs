@@ -154,8 +154,8 @@ internal sealed class LocalServer(ServerFiles files)
     }
 
     /// <summary>
-    /// Tells StackExchange.Redis that roles have changed. Its version 2 would otherwise treat a new master as a replica
-    /// for up to a minute. A pause of writes holds this command back, so it gets a connection of its own.
+    /// Tells StackExchange.Redis to ask the addresses in its configuration for their roles. A pause of writes holds
+    /// this command back, so it gets a connection of its own.
     /// </summary>
     public async Task AskClientsToRefreshAsync()
     {

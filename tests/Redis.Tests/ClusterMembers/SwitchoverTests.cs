@@ -7,6 +7,8 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.ClusterMembers;
 
@@ -40,7 +42,31 @@ public sealed class SwitchoverTests : IAsyncLifetime
         Assert.True(await _pods.IsMasterAsync(Replica));
     }
 
-    /// <summary>StackExchange.Redis 2 would otherwise refuse to write to the new master for up to a minute.</summary>
+    [Fact]
+    public async Task Switchover_BlockedClientAndStackExchange2_AreClosedWithoutAnError()
+    {
+        var key = Enumerable.Range(0, 99).Select(number => $"queue:{number}").First(key => KeySlot.Compute(key) < 5000);
+        using var blocked = await SendAsync(Master, $"BLPOP {key} 0");
+        using var old = await SendAsync(Replica, "CLIENT SETNAME web(SE.Redis-v2.7.27.49176)");
+        using var current = await SendAsync(Replica, "CLIENT SETNAME web(SE.Redis-v3.4.35.20751)");
+
+        await LeaveAsync(Master);
+
+        Assert.Equal("", await blocked.ReadToEndAsync(_pods.Deadline));
+        Assert.Equal("+OK\r\n", await old.ReadToEndAsync(_pods.Deadline));
+        Assert.Contains("SE.Redis-v3", await _pods.CliAsync(Replica, "CLIENT", "LIST"));
+
+        async Task<StreamReader> SendAsync(LocalPod pod, string command)
+        {
+            var reader = new StreamReader(await pod.ConnectAsync(PodLayout.ServerPort, _pods.Deadline));
+            var login = RespCommand.Create("AUTH", LocalPod.Password);
+            byte[] commands = [.. login.Encoded, .. Encoding.ASCII.GetBytes($"{command}\r\n")];
+            await reader.BaseStream.WriteAsync(commands, _pods.Deadline);
+            Assert.Equal("+OK", await reader.ReadLineAsync(_pods.Deadline));
+            return reader;
+        }
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
