@@ -60,7 +60,12 @@ internal sealed class ClusterResponder(
         {
             var status = await MemberStatusReader.ReadAsync(server.SendManyAsync)
                 .WaitAsync(s_answerTimeout, _pod.Time);
-            return status with { Declines = status.Declines || _pod.IsLeaving, IsLeaving = _pod.IsLeaving };
+            return status with
+            {
+                Declines = status.Declines || _pod.IsLeaving,
+                IsLeaving = _pod.IsLeaving,
+                WasJustElected = watch.WasJustElected,
+            };
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

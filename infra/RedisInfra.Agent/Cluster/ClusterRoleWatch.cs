@@ -2,6 +2,7 @@ using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Events;
 using RedisInfra.Redis.Info;
@@ -17,8 +18,13 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
     private readonly Pod _pod = files.Pod;
     private ReceivedOrder? _received;
     private long? _askedMasterAt;
+    private (ServerProcess? Process, long At)? _election;
     private long _lastStepAt;
     private string? _explainedReplication;
+
+    /// <inheritdoc cref="ClusterMemberStatus.WasJustElected"/>
+    public bool WasJustElected => _election is { } election && election.Process == files.State.Process
+        && _pod.Time.GetElapsedTime(election.At) < 4 * files.Cluster.NodeTimeout;
 
     public void NoteOrder(FailoverOrder order) => _received = new(order, _pod.Time.GetTimestamp());
 
@@ -46,12 +52,20 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
             if (!isPromotedSince && TryRecord(nodes))
                 _explainedReplication = current;
             if (wasReplica && events.Role.Role == ServingRole.Master)
-                await new ClusterClientCloser(_pod, server).AfterPromotionAsync();
+                await FollowPromotionAsync();
         }
 
         if (!IsRecent(_askedMasterAt))
             RecordFailedRequest();
         _lastStepAt = _pod.Time.GetTimestamp();
+    }
+
+    private async Task FollowPromotionAsync()
+    {
+        await new ClusterClientCloser(_pod, server).AfterPromotionAsync();
+        var info = await server.InfoAsync("server");
+        if (!ServerVersion.Parse(ServerVersion.TextOf(info)).IsValkey)
+            _election = (files.State.Process, _pod.Time.GetTimestamp());
     }
 
     /// <summary>Ends the request for a switchover, if there is a request that no promotion has followed.</summary>

@@ -49,6 +49,7 @@ internal static class MemberStatusReader
             return report with
             {
                 Declines = status.Declines,
+                WasJustElected = status.WasJustElected,
                 IsLeaving = status.IsLeaving,
                 HasDiskError = status.HasDiskError,
             };

@@ -24,6 +24,12 @@ internal sealed record ClusterMemberStatus
     /// </summary>
     public bool Declines { get; init; }
 
+    /// <summary>
+    /// Whether the member is a Redis server that was promoted less than four node timeouts ago. It starts no new
+    /// election in that time, so an order would only pause its master's writes for 5 s.
+    /// </summary>
+    public bool WasJustElected { get; init; }
+
     /// <summary>Whether the member's pod is about to stop.</summary>
     public bool IsLeaving { get; init; }
 

@@ -36,6 +36,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="ClusterMemberStatus.Declines"/>
     public bool Declines { get; init; }
 
+    /// <inheritdoc cref="ClusterMemberStatus.WasJustElected"/>
+    public bool WasJustElected { get; init; }
+
     /// <inheritdoc cref="ClusterMemberStatus.IsLeaving"/>
     public bool IsLeaving { get; init; }
 

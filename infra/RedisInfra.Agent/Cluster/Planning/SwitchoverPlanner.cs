@@ -47,8 +47,10 @@ public static class SwitchoverPlanner
         }
 
         var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
-        if (current.MaxBy(host => answers[host].Offset) is not { } best)
+        if (current.MaxBy(host => (!answers[host].WasJustElected, answers[host].Offset)) is not { } best)
             return AwaitReplicas(input, candidates);
+        if (answers[best].WasJustElected)
+            return Wait($"Redis only elects the replica at {best} once in four node timeouts");
 
         // Redis would refuse the order. A replica that has just started may replicate before it has this link.
         var lacksBusLink = answers[best].Nodes?.Find(input.Self.Id) is { IsConnected: false };

@@ -40,6 +40,15 @@ public sealed class SwitchoverPlannerTests
     }
 
     [Fact]
+    public void Next_TheReplicaWasJustElected_OrdersAnotherOrWaits()
+    {
+        var elected = s_replica with { WasJustElected = true, Offset = 1 };
+
+        Assert.Equal(Second, Next(5, new() { [First] = elected, [Second] = s_replica }).Replica);
+        Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = elected }).Step);
+    }
+
+    [Fact]
     public void Next_OnlyAStoppingReplicaGetsTheWrites_PausesWrites()
     {
         var waited = TimeSpan.FromSeconds(2);
