@@ -1,5 +1,6 @@
 using System.Net;
 using RedisInfra.Agent.Cluster.Planning;
+using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Agent.Placement;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
@@ -52,7 +53,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
         _roles = new RoleReporter(Files, Server);
         _watch = new ClusterRoleWatch(Files, Server);
-        _responder = new ClusterResponder(Files, Server, _roles, _watch, () => _state.StatusWithoutServer, Wake);
+        _responder = new ClusterResponder(
+            Files, Server, _roles, _watch, () => _state.StatusWithoutServer,
+            switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions);
         _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyWatcher(Files, Server, _peers);
@@ -87,7 +90,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
     {
         AgentCall.HoldRoles hold => Task.FromResult(_roles.Hold(hold)),
-        AgentCall.SwitchOver request => ChangeAsync(() => _switchover.RequestAsync(request)),
+        AgentCall.SwitchOver request => SwitchOverAsync(request, PromotionCauses.Requested),
         _ => base.AnswerAsync(call),
     };
 
@@ -158,6 +161,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             return new(ServerStep.Wait, exception.Message);
         }
     }
+
+    private Task<AgentReply> SwitchOverAsync(AgentCall.SwitchOver request, string cause) =>
+        ChangeAsync(() => _switchover.RequestAsync(request, cause));
 
     /// <summary>
     /// Requests a reload, so that the server announces the new IP of its Service. The other members may have new IPs

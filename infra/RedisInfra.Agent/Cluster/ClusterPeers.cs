@@ -60,6 +60,15 @@ internal sealed class ClusterPeers(ServerFiles files)
         await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));
     }
 
+    /// <summary>Asks the agent of a master, which has just answered, to switch over to this node ID.</summary>
+    public async Task RequestSwitchoverAsync(string host, string replica, string cause)
+    {
+        if (_tickets.GetValueOrDefault(host) is not { } ticket)
+            return;
+        var order = new FailoverOrder(NodeStep.SwitchOver, ticket, Migrating: [], cause) { Replica = replica };
+        await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));
+    }
+
     public async Task<NodeReport?> QueryAsync(string host, TimeSpan timeout)
     {
         var answer = await Requests.TryAsync(_pod.Time, timeout, deadline => QueryAgentAsync(host, null, deadline));

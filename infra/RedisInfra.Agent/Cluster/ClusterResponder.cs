@@ -16,10 +16,11 @@ namespace RedisInfra.Agent.Cluster;
 /// <param name="roles">Answers the agent that spreads the masters.</param>
 /// <param name="watch">Is told of each order.</param>
 /// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
+/// <param name="switchOver">Makes a switchover to the replica with this node ID, for this cause.</param>
 /// <param name="wake">Called when an order has taken effect, so that clients are told at once.</param>
 internal sealed class ClusterResponder(
     ServerFiles files, LocalServer server, RoleReporter roles, ClusterRoleWatch watch,
-    Func<ClusterMemberStatus> statusWithoutServer, Action wake)
+    Func<ClusterMemberStatus> statusWithoutServer, Func<string, string, Task<AgentReply>> switchOver, Action wake)
 {
     /// <summary>Shorter than the one second for which other agents wait for an answer.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(800);
@@ -43,16 +44,31 @@ internal sealed class ClusterResponder(
         if (question.Order is { } order && order.Ticket == _ticket)
         {
             _ticket = NewTicket();
-            _pod.Log.Write($"{order.Step}", $"{question.Host} tells this replica to become the master");
-            watch.NoteOrder(order);
-            await server.SendAsync(PromotionCommand.For(order.Step));
-            _ = FinishPromotionAsync(order.Migrating);
+            if (order.Replica is { } replica)
+                _ = SwitchOverAsync(replica, order.Cause);
+            else
+                await PromoteAsync(order, question.Host);
         }
 
         return new(_pod.Host) { ClusterMember = await ReadStatusAsync(), Ticket = _ticket };
     }
 
     private static string NewTicket() => $"{Guid.NewGuid():N}";
+
+    private async Task SwitchOverAsync(string replica, string cause)
+    {
+        var reply = await switchOver(replica, cause);
+        if (reply.Outcome != AgentOutcome.Done)
+            _pod.Log.Write("keep-master", reply.Message);
+    }
+
+    private async Task PromoteAsync(FailoverOrder order, string sender)
+    {
+        _pod.Log.Write($"{order.Step}", $"{sender} tells this replica to become the master");
+        watch.NoteOrder(order);
+        await server.SendAsync(PromotionCommand.For(order.Step));
+        _ = FinishPromotionAsync(order.Migrating);
+    }
 
     private async Task<ClusterMemberStatus> ReadStatusAsync()
     {

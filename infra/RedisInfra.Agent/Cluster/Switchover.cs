@@ -86,11 +86,14 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     }
 
     /// <summary>Answers <see cref="AgentCall.SwitchOver"/>.</summary>
-    public async Task<AgentReply> RequestAsync(AgentCall.SwitchOver request) =>
-        await Requests.TryAsync(_pod.Time, s_clientListTimeout, deadline => BeginAsync(request, deadline))
+    /// <param name="request">The request.</param>
+    /// <param name="cause">Why it was made, for the replica's history.</param>
+    public async Task<AgentReply> RequestAsync(AgentCall.SwitchOver request, string cause) =>
+        await Requests.TryAsync(_pod.Time, s_clientListTimeout, deadline => BeginAsync(request, cause, deadline))
         ?? new(AgentOutcome.Unavailable, "the server doesn't answer");
 
-    private async Task<AgentReply?> BeginAsync(AgentCall.SwitchOver request, CancellationToken cancellationToken)
+    private async Task<AgentReply?> BeginAsync(
+        AgentCall.SwitchOver request, string cause, CancellationToken cancellationToken)
     {
         // The promoted replica wouldn't know the slots that the run opens after the order.
         if (!request.HasLock && await server.HasClientAsync(HoldingClients.IsRun, cancellationToken))
@@ -108,7 +111,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
         if (decision.Step != NodeStep.SwitchOver)
             return new(AgentOutcome.Refused, decision.Reason);
-        await ExecuteAsync(decision, self);
+        await ExecuteAsync(decision with { Cause = cause }, self);
         return new(AgentOutcome.Done, decision.Reason);
     }
 

@@ -4,7 +4,6 @@ using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Agent.Placement.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
-using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Redis.ClusterNodes;
 
@@ -128,10 +127,10 @@ internal sealed class SpreadCoordinator(ServerFiles files, LocalServer server, C
         if (decision is SpreadDecision.Wait wait && decision != _lastDecision)
             _pod.Log.Write("keep-masters", wait.Reason);
         _lastDecision = decision;
-        if (decision is not SpreadDecision.SwitchOver { Step: var step })
+        if (decision is not SpreadDecision.SwitchOver(var step, var replicaId))
             return;
 
         _pod.Log.Write("spread", $"a node or zone has half of the masters or more, so {step}");
-        await peers.OrderFailoverAsync(step.Replica.Name, NodeStep.SwitchOver, openSlots: [], PromotionCauses.Spread);
+        await peers.RequestSwitchoverAsync(step.Master.Name, replicaId, PromotionCauses.Spread);
     }
 }

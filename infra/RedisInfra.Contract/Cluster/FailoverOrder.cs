@@ -3,8 +3,12 @@ namespace RedisInfra.Contract.Cluster;
 /// <summary>Tells the agent of a replica to run CLUSTER FAILOVER.</summary>
 /// <param name="Step">The kind of failover.</param>
 /// <param name="Ticket">
-/// The ticket from the replica's last answer. It is valid once, so an old order can't be replayed.
+/// The ticket from the receiver's last answer. It is valid once, so an old order can't be replayed.
 /// </param>
 /// <param name="Migrating">The slots that the master is migrating, by the id of their destination.</param>
 /// <param name="Cause">The reason for the order, for the replica's history, as a clause that follows "because".</param>
-internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<string, string> Migrating, string Cause);
+internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<string, string> Migrating, string Cause)
+{
+    /// <summary>In an order to a master, which then makes the switchover: the node ID of its successor.</summary>
+    public string? Replica { get; init; }
+}

@@ -16,5 +16,5 @@ internal abstract record SpreadDecision
     public sealed record Wait(string Reason) : SpreadDecision;
 
     /// <summary>The first switchover of a plan. The rest is planned when all members know the new roles.</summary>
-    public sealed record SwitchOver(PlannedSwitchover Step) : SpreadDecision;
+    public sealed record SwitchOver(PlannedSwitchover Step, string ReplicaId) : SpreadDecision;
 }

@@ -30,7 +30,9 @@ public static class SpreadPlanner
             return new SpreadDecision.Wait(obstacle);
         var roles = answers.ToDictionary(answer => answer.Key, answer => answer.Value.Role);
         var plan = MasterSpread.PlanSwitchovers(roles);
-        return plan.IsEmpty ? new SpreadDecision.Settled() : new SpreadDecision.SwitchOver(plan[0]);
+        return plan.IsEmpty
+            ? new SpreadDecision.Settled()
+            : new SpreadDecision.SwitchOver(plan[0], roles[plan[0].Replica.Name].Id);
     }
 
     /// <summary>The obstacle to a switchover in the coordinator's own view; null if there is none.</summary>
