@@ -190,7 +190,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     /// <summary>The fields of each line of CLIENT LIST.</summary>
     public static IEnumerable<InfoText> ParseClients(RespValue reply) => reply.Text
         .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-        .Select(line => InfoText.Parse(line.Replace(' ', '\n').Replace('=', ':')));
+        .Select(InfoText.ParseClient);
 
     /// <summary>The libraries in a reply to FUNCTION LIST, without the markers of RedisInfra.</summary>
     public static IEnumerable<FunctionLibrary> UserLibraries(RespValue reply) =>

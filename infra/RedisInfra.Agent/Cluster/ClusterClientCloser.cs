@@ -20,21 +20,22 @@ internal sealed class ClusterClientCloser(Pod pod, LocalServer server)
     public Task BeforeDemotionAsync() => Requests.TryAsync(pod.Time, s_timeout, async deadline =>
     {
         // Valkey redirects blocked clients, too.
-        var info = await server.InfoAsync("server", "clients");
-        if (info.Number("blocked_clients") == 0 || ServerVersion.Parse(ServerVersion.TextOf(info)).IsValkey)
+        if ((await server.ReadVersionAsync()).IsValkey)
+            return null;
+        if ((await server.InfoAsync("clients")).Number("blocked_clients") == 0)
             return null;
 
         await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
-        return await CloseAsync(client => client.WaitsForElement, deadline);
+        return await CloseAsync(ClusterClients.WaitsForElement, deadline);
     });
 
     public Task AfterPromotionAsync() =>
-        Requests.TryAsync(pod.Time, s_timeout, deadline => CloseAsync(client => client.RemembersRole, deadline));
+        Requests.TryAsync(pod.Time, s_timeout, deadline => CloseAsync(ClusterClients.RemembersRole, deadline));
 
-    private async Task<RespValue[]?> CloseAsync(Func<ClusterClient, bool> matches, CancellationToken cancellationToken)
+    private async Task<RespValue[]?> CloseAsync(Func<InfoText, bool> matches, CancellationToken cancellationToken)
     {
-        var ids = await server.ListClientsAsync(
-            line => new ClusterClient(line) is var client && matches(client) ? client.Id : null, cancellationToken);
-        return await server.SendManyAsync([.. ids.Select(id => RespCommand.Create("CLIENT", "KILL", "ID", id))]);
+        var clients = server.ListClientsAsync(cancellationToken).Select(InfoText.ParseClient).Where(matches);
+        var ids = await clients.Select(client => client.Number("id")).ToListAsync(cancellationToken);
+        return await server.CloseClientsAsync(ids);
     }
 }

@@ -110,6 +110,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             : null;
     }
 
+    protected override Task AnnouncePromotionAsync() =>
+        Task.WhenAll(base.AnnouncePromotionAsync(), new ClusterClientCloser(Pod, Server).AfterPromotionAsync());
+
     protected override async Task<TimeSpan> StepAsync()
     {
         NoticeNewStableIp();

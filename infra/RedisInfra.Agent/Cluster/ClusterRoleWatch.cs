@@ -51,21 +51,14 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
             var wasReplica = events.Role.Role == ServingRole.Replica;
             if (!isPromotedSince && TryRecord(nodes))
                 _explainedReplication = current;
-            if (wasReplica && events.Role.Role == ServingRole.Master)
-                await FollowPromotionAsync();
+            var wasPromoted = wasReplica && events.Role.Role == ServingRole.Master;
+            if (wasPromoted && !(await server.ReadVersionAsync()).IsValkey)
+                _election = (files.State.Process, _pod.Time.GetTimestamp());
         }
 
         if (!IsRecent(_askedMasterAt))
             RecordFailedRequest();
         _lastStepAt = _pod.Time.GetTimestamp();
-    }
-
-    private async Task FollowPromotionAsync()
-    {
-        await new ClusterClientCloser(_pod, server).AfterPromotionAsync();
-        var info = await server.InfoAsync("server");
-        if (!ServerVersion.Parse(ServerVersion.TextOf(info)).IsValkey)
-            _election = (files.State.Process, _pod.Time.GetTimestamp());
     }
 
     /// <summary>Ends the request for a switchover, if there is a request that no promotion has followed.</summary>

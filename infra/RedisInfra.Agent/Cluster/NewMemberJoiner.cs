@@ -71,7 +71,7 @@ internal sealed class NewMemberJoiner(ServerFiles files, LocalServer server, Clu
     private async Task<bool> IsBeingResetAsync()
     {
         var runs = await Requests.TryAsync<List<string>>(_pod.Time, s_answerTimeout, async deadline =>
-            await server.ListClientsAsync(client => HoldingClients.IsRun(client) ? client : null, deadline));
+            await server.ListClientsAsync(deadline).Where(HoldingClients.IsRun).ToListAsync(deadline));
         return runs is not [];
     }
 }

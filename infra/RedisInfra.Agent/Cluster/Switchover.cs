@@ -96,7 +96,8 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         AgentCall.SwitchOver request, string cause, CancellationToken cancellationToken)
     {
         // The promoted replica wouldn't know the slots that the run opens after the order.
-        if (!request.HasLock && await server.HasClientAsync(HoldingClients.IsRun, cancellationToken))
+        var clients = server.ListClientsAsync(cancellationToken);
+        if (!request.HasLock && await clients.AnyAsync(HoldingClients.IsRun, cancellationToken))
             return new(AgentOutcome.Refused, "another run is moving slots or changing roles");
         if ((await server.ReadNodesAsync()).Self is not { } self)
             return new(AgentOutcome.Refused, "it isn't a master");

@@ -47,7 +47,8 @@ internal sealed class RoleReporter(ServerFiles files, LocalServer server)
 
     private async Task<AgentRoleReport?> ReadAsync(bool checksClients, CancellationToken cancellationToken)
     {
-        var hasHoldingClient = checksClients && await server.HasClientAsync(HoldingClients.Contains, cancellationToken);
+        var hasHoldingClient = checksClients
+            && await server.ListClientsAsync(cancellationToken).AnyAsync(HoldingClients.Contains, cancellationToken);
         var status = await MemberStatusReader.ReadAsync(server.SendManyAsync);
         if (status is not { Info: { } info, Nodes: { } nodes })
             return null;

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Text;
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
@@ -82,6 +83,9 @@ internal sealed class LocalServer(ServerFiles files)
 
     public async Task<InfoText> InfoAsync(params string[] sections) =>
         InfoText.Parse((await SendAsync(["INFO", .. sections])).Text);
+
+    public async Task<ServerVersion> ReadVersionAsync() =>
+        ServerVersion.Parse(ServerVersion.TextOf(await InfoAsync("server")));
 
     public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await SendAsync("CLUSTER", "NODES")).Text);
 
@@ -167,32 +171,29 @@ internal sealed class LocalServer(ServerFiles files)
         }
     }
 
-    /// <summary>Whether a line of CLIENT LIST matches.</summary>
-    /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
-    public async Task<bool> HasClientAsync(Func<string, bool> matches, CancellationToken cancellationToken) =>
-        await ListClientsAsync(line => matches(line) ? line : null, cancellationToken) is not [];
+    public Task<RespValue[]> CloseClientsAsync(IEnumerable<long> ids) =>
+        SendManyAsync([.. ids.Select(id => RespCommand.Create("CLIENT", "KILL", "ID", $"{id}"))]);
 
     /// <summary>
-    /// The lines of CLIENT LIST for which <paramref name="parse"/> returns a value. The list is read line by line on a
-    /// connection of its own, because the whole list of a busy server wouldn't fit into the agent's memory.
+    /// The lines of CLIENT LIST. They are read one by one on a connection of their own, because the whole list of a
+    /// busy server wouldn't fit into the agent's memory.
     /// </summary>
     /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
-    public async Task<List<T>> ListClientsAsync<T>(Func<string, T?> parse, CancellationToken cancellationToken)
-        where T : class
+    public async IAsyncEnumerable<string> ListClientsAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var stream = await _pod.Network.ConnectAsync(Socket, cancellationToken);
         var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\nCLIENT LIST\r\nQUIT\r\n";
         await stream.WriteAsync(Encoding.ASCII.GetBytes(commands), cancellationToken);
         using var reader = new StreamReader(stream);
-        List<T> found = [];
         var hasListBegun = false;
         while (await reader.ReadLineAsync(cancellationToken) is { } line)
         {
-            if (parse(line) is { } client)
-                found.Add(client);
             if (hasListBegun && line == "+OK")
-                return found;
-            hasListBegun |= line.StartsWith("id=", StringComparison.Ordinal);
+                yield break;
+            if (!line.StartsWith("id=", StringComparison.Ordinal))
+                continue;
+            hasListBegun = true;
+            yield return line;
         }
 
         throw new IOException("the server doesn't list its clients");

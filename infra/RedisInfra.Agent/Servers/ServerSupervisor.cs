@@ -33,7 +33,7 @@ internal class ServerSupervisor : RedisSupervisor
         pod.Events.Recorded += added =>
         {
             if (added.Kind is EventKind.Failover or EventKind.Switchover)
-                _ = Server.AskClientsToRefreshAsync();
+                _ = AnnouncePromotionAsync();
         };
 
         // A server must not lose its clients only because its agent has restarted.
@@ -194,6 +194,9 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server) =>
         Task.FromResult(decision);
+
+    /// <summary>Makes the clients that remember this server as a replica look again.</summary>
+    protected virtual Task AnnouncePromotionAsync() => Server.AskClientsToRefreshAsync();
 
     /// <summary>Called before a server starts without any data files.</summary>
     protected virtual void OnEmptyStart()

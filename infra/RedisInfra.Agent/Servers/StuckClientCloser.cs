@@ -34,7 +34,7 @@ internal sealed class StuckClientCloser(Pod pod, LocalServer server)
             await Task.Delay(s_interval, pod.Time);
             try
             {
-                version ??= ServerVersion.Parse(ServerVersion.TextOf(await server.InfoAsync("server")));
+                version ??= await server.ReadVersionAsync();
                 if (!version.HangsPausedPipelines)
                     return;
                 await StepAsync();
@@ -67,10 +67,9 @@ internal sealed class StuckClientCloser(Pod pod, LocalServer server)
 
         await Task.Delay(s_proofTime, pod.Time);
         var stuck = suspects.Intersect(await ListStalledAsync(pausedAfter)).ToList();
-        foreach (var client in stuck)
-            await server.SendAsync("CLIENT", "KILL", "ID", $"{client.Id}");
         if (stuck.Count > 0)
         {
+            await server.CloseClientsAsync(stuck.Select(client => client.Id));
             var clients = Amounts.Count(stuck.Count, "client");
             pod.Log.Write("close-stuck", $"a bug in Valkey has left {clients} hanging after a pause of writes");
         }
@@ -78,7 +77,9 @@ internal sealed class StuckClientCloser(Pod pod, LocalServer server)
 
     private async Task<List<StalledClient>> ListStalledAsync(long pausedAfter) =>
         await Requests.TryAsync<List<StalledClient>>(pod.Time, s_listTimeout, async deadline =>
-            await server.ListClientsAsync(
-                line => StalledClient.Parse(line, pod.Time.GetElapsedTime(pausedAfter)), deadline))
+            await server.ListClientsAsync(deadline)
+                .Select(line => StalledClient.Parse(line, pod.Time.GetElapsedTime(pausedAfter)))
+                .OfType<StalledClient>()
+                .ToListAsync(deadline))
         ?? throw new IOException("the server doesn't list its clients");
 }

@@ -96,6 +96,9 @@ public sealed class InfoText
         return new InfoText(fields);
     }
 
+    /// <summary>Reads a line of <c>CLIENT LIST</c>, whose fields are "name=value" with spaces between.</summary>
+    public static InfoText ParseClient(string line) => Parse(line.Replace(' ', '\n').Replace('=', ':'));
+
     /// <summary>The number of keys in one database.</summary>
     public long KeyCountOf(int database) => Part(Text($"db{database}"), "keys");
 

@@ -1,4 +1,4 @@
-using System.Globalization;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Servers.Planning;
 
@@ -18,16 +18,14 @@ public sealed record StalledClient(long Id, long BytesReceived, long Commands)
     /// </param>
     public static StalledClient? Parse(string line, TimeSpan sincePause)
     {
-        if (!line.StartsWith("id=", StringComparison.Ordinal) || line.Contains(" qbuf=0 ", StringComparison.Ordinal))
+        if (line.Contains(" qbuf=0 ", StringComparison.Ordinal))
             return null;
 
-        var fields = line.Split(' ').Select(field => field.Split('=', 2)).ToLookup(pair => pair[0], pair => pair[^1]);
-        var isBlockedOrReplicating = fields["flags"].First().IndexOfAny(['b', 'M', 'S']) >= 0;
-        var wasActiveInPause = Number("idle") <= Math.Ceiling(sincePause.TotalSeconds);
+        var client = InfoText.ParseClient(line);
+        var isBlockedOrReplicating = client.Text("flags").IndexOfAny(['b', 'M', 'S']) >= 0;
+        var wasActiveInPause = client.Number("idle") <= Math.Ceiling(sincePause.TotalSeconds);
         return !isBlockedOrReplicating && wasActiveInPause
-            ? new(Number("id"), Number("tot-net-in"), Number("tot-cmds"))
+            ? new(client.Number("id"), client.Number("tot-net-in"), client.Number("tot-cmds"))
             : null;
-
-        long Number(string name) => long.Parse(fields[name].First(), CultureInfo.InvariantCulture);
     }
 }
