@@ -59,7 +59,7 @@ internal sealed class ClusterResponder(
     {
         var reply = await switchOver(replica, cause);
         if (reply.Outcome != AgentOutcome.Done)
-            _pod.Log.Write("keep-master", reply.Message);
+            _pod.Log.Write("keep-masters", reply.Message);
     }
 
     private async Task PromoteAsync(FailoverOrder order, string sender)
