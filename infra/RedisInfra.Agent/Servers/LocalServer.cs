@@ -18,13 +18,10 @@ internal sealed class LocalServer(ServerFiles files)
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_asideTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>A question times out after 5 s. If it takes this long, the agent itself was held up.</summary>
-    private static readonly TimeSpan s_agentStall = TimeSpan.FromSeconds(8);
-
     private readonly Pod _pod = files.Pod;
     private readonly SemaphoreSlim _connectLock = new(1, 1);
+    private readonly Silence _silence = new(files.Pod.Time);
     private IRedisConnection? _connection;
-    private long? _unreachableSince;
 
     private UnixDomainSocketEndPoint Socket => new(_pod.PathOf(PodLayout.Socket));
 
@@ -39,46 +36,10 @@ internal sealed class LocalServer(ServerFiles files)
     /// <param name="includesStats">Whether the same INFO also asks for the section stats.</param>
     public async Task<ServerObservation> ObserveAsync(bool includesStats = false)
     {
-        var wasConnected = _connection is { IsOpen: true };
-        var wasUnreachable = _unreachableSince is not null;
-        var firstAttempt = _unreachableSince ?? _pod.Time.GetTimestamp();
-        _unreachableSince = null;
-        try
-        {
-            string[] sections = includesStats ? ["persistence", "stats"] : ["persistence"];
-            return new ServerObservation.Answering(await InfoAsync(sections));
-        }
-        catch (RedisErrorException refusal)
-        {
-            return new ServerObservation.Refusing(refusal.Error);
-        }
-        catch (RedisConnectionException failure) when (IsClosed(failure))
-        {
-            return ObserveProcess();
-        }
-        catch (RedisConnectionException failure)
-            when (failure.Failure is ConnectionFailure.TimedOut or ConnectionFailure.Connect)
-        {
-            // An agent that got no CPU may not have read an answer that came in time. So one late question never
-            // counts as a hang.
-            if (!wasUnreachable && _pod.Time.GetElapsedTime(firstAttempt) > s_agentStall)
-                firstAttempt = _pod.Time.GetTimestamp();
-            _unreachableSince = firstAttempt;
-            return new ServerObservation.Unreachable(
-                _pod.Time.GetElapsedTime(firstAttempt), IsSaving: HasOpenFile(".rdb") ?? true,
-                HasAofOpen: HasOpenFile(".aof") ?? false);
-        }
-        catch (RedisConnectionException) when (wasConnected)
-        {
-            return await ObserveAsync(includesStats);
-        }
-        catch (RedisConnectionException failure)
-        {
-            // A server with too many clients closes new connections, sometimes before its error can be read.
-            return files.IsServerRunning
-                ? new ServerObservation.Refusing(failure.ServerError ?? ServerPlanner.TooManyClients)
-                : new ServerObservation.Closed();
-        }
+        var observation = await AskAsync(includesStats);
+        if (observation is not ServerObservation.Unreachable)
+            _silence.End();
+        return observation;
     }
 
     public async Task<InfoText> InfoAsync(params string[] sections) =>
@@ -210,6 +171,42 @@ internal sealed class LocalServer(ServerFiles files)
         var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\n{command}\r\nQUIT\r\n";
         return Requests.TryAsync<string>(
             _pod.Time, s_asideTimeout, async deadline => await _pod.Network.ExchangeAsync(Socket, commands, deadline));
+    }
+
+    private async Task<ServerObservation> AskAsync(bool includesStats)
+    {
+        var wasConnected = _connection is { IsOpen: true };
+        try
+        {
+            string[] sections = includesStats ? ["persistence", "stats"] : ["persistence"];
+            return new ServerObservation.Answering(await InfoAsync(sections));
+        }
+        catch (RedisErrorException refusal)
+        {
+            return new ServerObservation.Refusing(refusal.Error);
+        }
+        catch (RedisConnectionException failure) when (IsClosed(failure))
+        {
+            return ObserveProcess();
+        }
+        catch (RedisConnectionException failure)
+            when (failure.Failure is ConnectionFailure.TimedOut or ConnectionFailure.Connect)
+        {
+            _silence.Continue(async token => await _pod.Network.ExchangeAsync(Socket, "QUIT\r\n", token));
+            return new ServerObservation.Unreachable(
+                _silence.Duration, IsSaving: HasOpenFile(".rdb") ?? true, HasAofOpen: HasOpenFile(".aof") ?? false);
+        }
+        catch (RedisConnectionException) when (wasConnected)
+        {
+            return await AskAsync(includesStats);
+        }
+        catch (RedisConnectionException failure)
+        {
+            // A server with too many clients closes new connections, sometimes before its error can be read.
+            return files.IsServerRunning
+                ? new ServerObservation.Refusing(failure.ServerError ?? ServerPlanner.TooManyClients)
+                : new ServerObservation.Closed();
+        }
     }
 
     private ServerObservation ObserveProcess()

@@ -18,7 +18,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
 
     private readonly Pause _pause = new(pod.Time);
     private readonly Lock _metricsLock = new();
-    private long? _unreachableSince;
+    private readonly Silence _silence = new(pod.Time);
     private Task<string>? _metrics;
     private long _metricsReadAt;
 
@@ -31,7 +31,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
     /// How long nutcracker hasn't answered PING; zero while it answers. It answers PING itself, so a failed shard
     /// doesn't count.
     /// </summary>
-    public TimeSpan UnreachableFor => _unreachableSince is { } since ? pod.Time.GetElapsedTime(since) : TimeSpan.Zero;
+    public TimeSpan UnreachableFor => _silence.Duration;
 
     /// <summary>Where the agent reaches a nutcracker directly, without HAProxy.</summary>
     public static DnsEndPoint EndPointOf(ProxyConfiguration wanted, Nutcracker nutcracker, int port) =>
@@ -40,7 +40,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
     /// <summary>Call it after processes have been started or ended.</summary>
     public void CheckAgain()
     {
-        _unreachableSince = null;
+        _silence.End();
         _pause.End();
     }
 
@@ -69,14 +69,18 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
         }
     }
 
+    private static IPEndPoint EndPointOf(ProxyPool pool) => new(IPAddress.Loopback, pool.Port);
+
     private async Task CheckAsync()
     {
         var state = processes.State;
         if (state.Nutcrackers.LastOrDefault(nutcracker => nutcracker.RetiredAt is null) is not { } current)
             return;
         var login = new Login(null, current.Password);
-        var pingFailure = await PingAsync(state.Served(), login);
-        var failure = pingFailure ?? await ReadThroughAsync(state.Served(), login);
+        var silentPool = await FindSilentPoolAsync(state.Served(), login);
+        var failure = silentPool is null
+            ? await ReadThroughAsync(state.Served(), login)
+            : $"{silentPool.Name} doesn't answer at port {silentPool.Port}";
 
         // The result says nothing about processes that were started meanwhile.
         if (!ReferenceEquals(state.Nutcrackers, processes.State.Nutcrackers))
@@ -84,16 +88,27 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
         if (failure != Failure)
             pod.Log.Write(failure is null ? "ready" : "not-ready", failure ?? "a shard answers through the proxy");
         Failure = failure;
-        _unreachableSince = pingFailure is null ? null : _unreachableSince ?? pod.Time.GetTimestamp();
+        if (silentPool is null)
+            _silence.End();
+        else
+            _silence.Continue(token => PingPatientlyAsync(silentPool, token));
     }
 
-    /// <returns>The failure; null if all pools answer.</returns>
-    private async Task<string?> PingAsync(IReadOnlyList<ProxyPool> pools, Login login)
+    private async Task<string?> PingPatientlyAsync(ProxyPool pool, CancellationToken cancellationToken)
+    {
+        await using var stream = await pod.Network.ConnectAsync(EndPointOf(pool), cancellationToken);
+        await stream.WriteAsync("*1\r\n$4\r\nPING\r\n"u8.ToArray(), cancellationToken);
+        using var reader = new StreamReader(stream);
+        return await reader.ReadLineAsync(cancellationToken);
+    }
+
+    /// <returns>Null if all pools answer PING.</returns>
+    private async Task<ProxyPool?> FindSilentPoolAsync(IReadOnlyList<ProxyPool> pools, Login login)
     {
         foreach (var pool in pools)
         {
             if (await SendAsync(pool, login, "PING") is not [{ IsError: false }])
-                return $"{pool.Name} doesn't answer at port {pool.Port}";
+                return pool;
         }
 
         return null;
@@ -125,7 +140,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
     private Task<RespValue[]?> SendAsync(ProxyPool pool, Login login, params string[] words) =>
         Requests.TryAsync<RespValue[]>(pod.Time, s_probeTimeout, async deadline =>
         {
-            var endPoint = new IPEndPoint(IPAddress.Loopback, pool.Port);
+            var endPoint = EndPointOf(pool);
             await using var proxy = await pod.Network.ConnectToRedisAsync(endPoint, pool.Name, login, null, deadline);
             return await proxy.ExecuteManyAsync([RespCommand.Create(words)], deadline);
         });

@@ -23,6 +23,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private readonly ZookeeperFiles _files = new(pod);
     private readonly VolumeMeter _volumes = new(pod, new ZookeeperFiles(pod).Volumes);
     private readonly PeerDirectory _directory = new(pod, listsUnconfirmed: true);
+    private readonly Silence _silence = new(pod.Time);
     private Task _greeting = Task.CompletedTask;
 
     private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
@@ -85,11 +86,11 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private async Task<TimeSpan> WatchAsync()
     {
         var answer = await Requests.TryAsync(Pod.Time, s_answerTimeout, QueryOwnServerAsync);
-        _state = _state with
-        {
-            FilesBeforeStart = null,
-            UnreachableSince = answer is null ? _state.UnreachableSince ?? Pod.Time.GetTimestamp() : null,
-        };
+        _state = _state with { FilesBeforeStart = null };
+        if (answer is null)
+            _silence.Continue(QueryOwnServerAsync);
+        else
+            _silence.End();
         var hasLoaded = answer is not (null or "" or Starting);
         if (hasLoaded)
             _state = _state with { CheckObstacle = null, IsLoading = false, FailedToLoad = false };
@@ -101,12 +102,12 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         else
             SetStatus("wait", isReady: false, answer?.Trim() ?? "the server doesn't answer");
 
-        if (_state.UnreachableSince is { } since && Pod.Time.GetElapsedTime(since) >= hangTimeout)
+        if (_silence.Duration >= hangTimeout)
         {
             SetStatus("kill", isReady: false, "the server hangs, and all acknowledged writes are safe on its disk");
             foreach (var id in _files.FindServers())
                 Pod.Processes.Kill(id);
-            _state = _state with { UnreachableSince = null };
+            _silence.End();
         }
 
         UpdateCertificates();
@@ -139,7 +140,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private async Task<TimeSpan> StartAsync()
     {
         Pod.Events.NoteRole(RoleChange.Ended(Pod.IsLeaving));
-        _state = _state with { Status = _state.Status with { IsReady = false }, UnreachableSince = null };
+        _state = _state with { Status = _state.Status with { IsReady = false } };
+        _silence.End();
         var input = await ObserveAsync(_state.FilesBeforeStart ?? CheckFiles().Saved);
         var decision = JoinPlanner.Next(input);
         _state = _state with { IsAhead = decision.IsAhead, Damage = decision.Damage };
@@ -320,9 +322,6 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private sealed record State(AgentStatus Status, long StartedAt)
     {
         public CertificateRotation? Certificates { get; init; }
-
-        /// <summary>The timestamp of the first query without an answer; null while the server answers.</summary>
-        public long? UnreachableSince { get; init; }
 
         /// <summary>
         /// What the volumes held when the wait for the start began; null while the server runs. The volumes aren't read

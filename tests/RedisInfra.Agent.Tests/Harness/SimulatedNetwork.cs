@@ -35,6 +35,8 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
     /// </summary>
     public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken)
     {
+        if (pod.IsFrozen && endPoint is UnixDomainSocketEndPoint)
+            return Task.FromException<Stream>(new SocketException((int)SocketError.WouldBlock));
         if (pod.ClientList is { } clients)
             return Task.FromResult<Stream>(new CannedReplies($"+OK\r\n${clients.Length}\r\n{clients}\r\n+OK\r\n"));
 

@@ -19,7 +19,7 @@ public abstract record ServerObservation
     public sealed record Closed : ServerObservation;
 
     /// <summary>The server listens, but doesn't answer.</summary>
-    /// <param name="For">The time since the first question without an answer.</param>
+    /// <param name="For">The time for which one and the same question has had no answer.</param>
     /// <param name="IsSaving">Whether it writes a snapshot in the foreground, as it does when it stops.</param>
     /// <param name="HasAofOpen">Whether it has an append-only file open.</param>
     public sealed record Unreachable(TimeSpan For, bool IsSaving, bool HasAofOpen) : ServerObservation;
