@@ -13,6 +13,8 @@ public sealed record RedisPersistence
         new(TimeSpan.FromHours(1), 1), new(TimeSpan.FromMinutes(5), 100), new(TimeSpan.FromMinutes(1), 10_000),
     ];
 
+    private readonly bool? _snapshots;
+
     /// <summary>Nothing is written: every restart loses all data.</summary>
     public static RedisPersistence None { get; } = new() { AppendOnly = AofSync.Off, Snapshots = false };
 
@@ -21,8 +23,12 @@ public sealed record RedisPersistence
     public AofSync AppendOnly { get; init; } = AofSync.EverySecond;
 
     /// <summary>Whether snapshots are saved.</summary>
-    /// <value>true unless set.</value>
-    public bool Snapshots { get; init; } = true;
+    /// <value>Unless set, true without an append-only file or with <see cref="SnapshotRules"/>, else false.</value>
+    public bool Snapshots
+    {
+        get => _snapshots ?? (AppendOnly == AofSync.Off || SnapshotRules != s_usualRules);
+        init => _snapshots = value;
+    }
 
     /// <summary>The rules for snapshots. A snapshot is saved as soon as one rule applies.</summary>
     /// <value>1 to 16; after 1 h with 1 change, 5 min with 100, 1 min with 10,000 unless set.</value>
@@ -43,12 +49,12 @@ public sealed record RedisPersistence
 
     /// <summary>
     /// An append-only file and snapshots. A crash loses the same as with <see cref="Aof"/>, because a server loads the
-    /// append-only file when it starts. Use the snapshots as backups.
+    /// append-only file when it starts. Each snapshot forks the server, which can slow the writers of a full server.
     /// </summary>
     /// <param name="sync">When the append-only file is written to disk.</param>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
     public static RedisPersistence Both(AofSync sync = AofSync.EverySecond, params RedisSnapshotRule[] rules) =>
-        new() { AppendOnly = sync, SnapshotRules = rules.Length == 0 ? s_usualRules : rules };
+        new() { AppendOnly = sync, Snapshots = true, SnapshotRules = rules.Length == 0 ? s_usualRules : rules };
 
     /// <summary>Whether nothing is persisted.</summary>
     internal bool IsNone => AppendOnly == AofSync.Off && !Snapshots;
