@@ -4,9 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
 
-/// <summary>
-/// <c>redisinfra bench create | rebalance | size | ring | pool | backup | takeover | idle | clients | plan</c>.
-/// </summary>
+/// <summary><c>redisinfra bench</c> and its commands.</summary>
 internal static class BenchCommand
 {
     private const int DefaultRounds = 3;
@@ -23,7 +21,8 @@ internal static class BenchCommand
         bench.Add(BackupBenchCommand.Create(console));
         bench.Add(TakeoverBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));
-        bench.Add(ClientBenchCommand.Create(console));
+        bench.Add(new LabBenchCommands(console).Clients());
+        bench.Add(new LabBenchCommands(console).Serving());
         bench.Add(Planning(console));
         return bench;
     }

@@ -50,8 +50,7 @@ public sealed class ClientBench : ProjectFixture
         await CountWritesAsync();
 
         await File.AppendAllLinesAsync(s_errorFile, [$"{_table}"]);
-        if (Environment.GetEnvironmentVariable("UPDATE_SNAPSHOTS") == "1")
-            await _table.WriteToPageAsync(journey);
+        await PageTable.WriteAsync($"clients: {journey}", $"{_table}");
         Assert.Equal(0, _table.Lost);
     }
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using RedisInfra.Cli.Common;
+using static Kubernetes.Tests.Harness.PageTable;
 
 namespace Kubernetes.Tests.Clients;
 
@@ -35,18 +35,6 @@ internal sealed class ClientTable
         return string.Join('\n', lines);
     }
 
-    /// <summary>Replaces what the page has between the markers of this journey.</summary>
-    public async Task WriteToPageAsync(string journey)
-    {
-        var file = Path.Combine(Repository.Root, "docs/explanation/benchmarks.md");
-        var page = await File.ReadAllTextAsync(file);
-        var marker = $"<!-- bench clients: {journey} -->";
-        var start = page.IndexOf(marker, StringComparison.Ordinal);
-        Assert.True(start >= 0, $"{file} lacks {marker}");
-        var end = page.IndexOf("<!-- end -->", start, StringComparison.Ordinal);
-        await File.WriteAllTextAsync(file, $"{page[..start]}{marker}\n\n{this}\n\n{page[end..]}");
-    }
-
     private static string Format(IEnumerable<Experience> steps)
     {
         var errors = steps.Sum(step => step.Errors.Count);
@@ -54,6 +42,4 @@ internal sealed class ClientTable
         var cell = string.Create(CultureInfo.InvariantCulture, $"{errors}/{stall.TotalSeconds:0.0}");
         return errors > 0 || stall > Goal ? $"**{cell}**" : cell;
     }
-
-    private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
 }

@@ -1,4 +1,3 @@
-using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using Xunit.Abstractions;
 using static Kubernetes.Tests.Memory.StressedServer;
@@ -29,7 +28,7 @@ public sealed class GuardTests(ITestOutputHelper output)
         select new object[] { memory, engine, persistence };
 
     [LabFact]
-    public Task Servers_WithTheDefaults_AreNeverKilled() => RunAsync("512Mi", "redis", "both");
+    public Task Servers_WithTheDefaults_AreNeverKilled() => RunAsync("512Mi", "redis", "aof");
 
     [LabTheory(Timeout = 45 * 60 * 1000)]
     [Trait("Category", "Soak")]
@@ -100,7 +99,8 @@ public sealed class GuardTests(ITestOutputHelper output)
             var seconds = TimeProvider.System.GetElapsedTime(startedAt).TotalSeconds;
             output.WriteLine(
                 $"{step}: {seconds:0} s, longest wait so far {master.LongestWait.TotalSeconds:0.0} s; "
-                + $"full syncs {(await master.InfoAsync()).Number("sync_full")}, " + await ActionsAsync(master));
+                + $"full syncs {(await master.InfoAsync()).Number("sync_full")}, "
+                + string.Join(", ", await master.GuardMetricsAsync()));
             await master.AssertNeverKilledAsync();
             await replica.AssertNeverKilledAsync();
         }
@@ -141,12 +141,4 @@ public sealed class GuardTests(ITestOutputHelper output)
     /// </summary>
     private static long DelayFor(long keys) =>
         Math.Clamp((long)s_saveTime.TotalMicroseconds / Math.Max(keys, 1), 1, 1000);
-
-    /// <summary>The counters of a server's guard.</summary>
-    private static async Task<string> ActionsAsync(StressedServer server)
-    {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        var text = await http.GetStringAsync($"http://{server.Address}:{PodLayout.ProbePort}{PodLayout.MetricsPath}");
-        return string.Join(", ", text.Split('\n').Where(line => line is ['r', ..] && line.Contains("_total")));
-    }
 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -25,8 +26,8 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
 
     public static readonly Dictionary<string, string> Persistence = new()
     {
-        ["both"] = "{}",
-        ["aof"] = "{ snapshots: false }",
+        ["both"] = "{ snapshots: true }",
+        ["aof"] = "{}",
         ["snapshots"] = "{ appendOnly: off }",
         ["none"] = "{ appendOnly: off, snapshots: false }",
     };
@@ -59,6 +60,15 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
     public Task<string> AskAsync(params string[] words) => _client.SaysAsync(words);
 
     public async Task<InfoText> InfoAsync() => InfoText.Parse(await AskAsync("INFO"));
+
+    /// <summary>The metrics of the memory guard by name; none for a server without the guard.</summary>
+    public async Task<Dictionary<string, string>> GuardMetricsAsync()
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var text = await http.GetStringAsync($"http://{address}:{PodLayout.ProbePort}{PodLayout.MetricsPath}");
+        return text.Split('\n').Where(line => line.StartsWith("redisinfra_memory_guard_", StringComparison.Ordinal))
+            .Select(line => line.Split(' ')).ToDictionary(words => words[0], words => words[1]);
+    }
 
     public Task UntilAsync(Func<InfoText, bool> condition, string what) => Poll.UntilAsync(
         async () => await _client.AskAsync("INFO") is { } info && condition(InfoText.Parse(info)), Patience,
