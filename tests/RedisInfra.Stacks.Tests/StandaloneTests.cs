@@ -42,7 +42,8 @@ public sealed class StandaloneTests
     [InlineData("""{ "appendOnly": "off", "snapshots": false }""", AofSync.Off, false)]
     [InlineData("""{ "appendOnly": "off" }""", AofSync.Off, true)]
     [InlineData("""{ "appendOnly": "always", "snapshots": false }""", AofSync.Always, false)]
-    [InlineData("""{ "appendOnly": "system" }""", AofSync.BySystem, true)]
+    [InlineData("""{ "appendOnly": "system" }""", AofSync.BySystem, false)]
+    [InlineData("""{ "snapshots": [{ "after": "15m", "changes": 1 }] }""", AofSync.EverySecond, true)]
     public async Task Read_Persistence_IsTheOneThatIsSaid(string text, AofSync sync, bool hasSnapshots)
     {
         var args = await Args($$"""{ "a": { "topology": "standalone", "persistence": {{text}} } }""");

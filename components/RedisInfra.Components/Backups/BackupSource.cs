@@ -68,7 +68,8 @@ internal sealed record BackupSource(
     {
         if (string.IsNullOrEmpty(server.AllowDataLoss))
             return Output.Create("");
-        return ServerConfig.Render(scope.Namespace, server)
+        return ServerConfig.ValuesOf(scope.Namespace, server)
+            .Apply(values => ServerConfig.Render(server.Storage, server.Persistence, values))
             .Apply(config => Naming.Digest(server.AllowDataLoss + config, DigestLength));
     }
 

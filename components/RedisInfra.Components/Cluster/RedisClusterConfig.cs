@@ -8,7 +8,7 @@ internal static class RedisClusterConfig
     public static VersionedConfig Create(ClusterScope scope) => VersionedConfig.Create(
         scope, "config", scope.Name, Labels.Create(scope.Name, "config"), "redis.conf",
         Output.Tuple(ServerConfig.ValuesOf(scope.Namespace, scope.Args), scope.Args.NodeTimeout.ToOutput())
-            .Apply(values => Render(scope.Spec, values.Item2, values.Item1)),
+            .Apply(values => Render(scope.Spec, values.Item2, values.Item1.WithDefaultShare)),
         ServerConfig.Scripts);
 
     public static string Render(RedisClusterSpec spec, TimeSpan nodeTimeout, ServerConfigValues values)

@@ -59,7 +59,7 @@ internal static class SentinelConfigs
         return VersionedConfig.Create(
             scope, "config", scope.Layout.WorkloadName, Labels.Create(scope.Name, "config"), "redis.conf",
             ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(
-                values => Member(spec.Storage, spec.Persistence, values)),
+                values => Member(spec.Storage, spec.Persistence, values.WithDefaultShare)),
             ServerConfig.Scripts);
     }
 

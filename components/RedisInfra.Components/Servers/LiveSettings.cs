@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
@@ -20,9 +21,10 @@ internal static class LiveSettings
     /// </param>
     /// <param name="server">The server's arguments.</param>
     public static Output<string> Render(RedisScope scope, IRedisServer server) =>
-        Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).After(scope.Namespace).Apply(values =>
+        Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput(), ShareOf(scope, server))
+        .After(scope.Namespace).Apply(values =>
         {
-            var (policy, config) = values;
+            var (policy, config, share) = values;
             // As a live setting, this reaches all masters before an update restarts the first replica.
             if (!config.Keys.Contains(ReplicaLink.PingSetting, StringComparer.OrdinalIgnoreCase))
                 config = config.Add(ReplicaLink.PingSetting, $"{ReplicaLink.DefaultPingSeconds}");
@@ -33,10 +35,22 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 // In lower case, as Redis reports them, because the agent compares names.
                 .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
-            return $"maxmemory-policy {policy}\n{string.Concat(lines)}";
+            return $"maxmemory-policy {policy}\n{string.Concat(lines)}{share}";
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>
     public static ImmutableDictionary<string, string> RestartDirectives(ImmutableDictionary<string, string> declared) =>
         declared.RemoveRange(declared.Keys.Where(LiveDirectives.Contains));
+
+    /// <summary>The line with the settings that a declared percentage changes.</summary>
+    public static string ShareOf(ServerConfigValues values)
+    {
+        var conf = new RedisConf();
+        conf.Budget(values);
+        return $"{new MemoryShare(values.Memory.Bytes, $"{conf}").SettingsLine}\n";
+    }
+
+    private static Output<string> ShareOf(RedisScope scope, IRedisServer server) => server.MaxMemoryPercent is null
+        ? Output.Create("")
+        : ServerConfig.ValuesOf(scope.Namespace, server).Apply(ShareOf);
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 
@@ -30,8 +29,14 @@ internal sealed class RedisConf
 
     public void Memory(ServerConfigValues values)
     {
-        var budget = values.Budget;
         Section($"Memory: the parts of the limit of {values.Memory.ToCanonicalString()}.");
+        Budget(values);
+        _text.Append(values.Declared.ConfigLine).Append('\n');
+    }
+
+    public void Budget(ServerConfigValues values)
+    {
+        var budget = values.Budget;
         Line("maxmemory", budget.Data);
         Line("maxmemory-clients", budget.Clients);
         // One client's replies can exceed maxmemory-clients many times before Redis checks that limit.
@@ -39,9 +44,8 @@ internal sealed class RedisConf
             "client-output-buffer-limit",
             $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");
         Line("proto-max-bulk-len", budget.LargestString);
-        Line("repl-backlog-size", ServerLimits.DefaultBacklog(budget.Data));
-        if (budget.IsGuarded)
-            _text.Append(new GuardLimits(values.Memory.Bytes, budget.Data).ConfigLine).Append('\n');
+        if (values.AmountOf("repl-backlog-size") is null)
+            Line("repl-backlog-size", ServerLimits.DefaultBacklog(budget.Data));
     }
 
     public void Persistence(RedisStorage storage, RedisPersistence persistence)

@@ -27,7 +27,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
     /// <value>Percent, 10 to 90; the share in the memory budget unless set, 65 for 512Mi and 75 for 4Gi.</value>
-    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
+    [OnChange(ChangeKind.Live | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 
     /// <summary>

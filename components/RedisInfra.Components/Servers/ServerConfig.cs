@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Files;
@@ -25,11 +26,24 @@ internal sealed record ServerConfigValues(
         get
         {
             var budget = MemoryGuard
-                ? MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent, SurvivesKill)
+                ? MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent, SurvivesKill && !IsBehindTwemproxy)
                 : MemoryBudget.Unguarded(Memory.Bytes, MaxMemoryPercent);
             return IsBehindTwemproxy ? budget.BehindTwemproxy() : budget;
         }
     }
+
+    public DeclaredMemory Declared => new(Memory.Bytes, Guard, MemoryBudget.Unguarded(Memory.Bytes).Data);
+
+    /// <summary>The values for the redis.conf of pods. A declared percentage is a live setting.</summary>
+    public ServerConfigValues WithDefaultShare => this with { MaxMemoryPercent = null };
+
+    /// <summary>Behind twemproxy, all clients share connections with short timeouts, so a pause fails them.</summary>
+    private GuardMode Guard => (MemoryGuard, IsBehindTwemproxy) switch
+    {
+        (false, _) => GuardMode.Off,
+        (true, true) => GuardMode.WithoutPauses,
+        _ => GuardMode.On,
+    };
 
     /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
     public long? AmountOf(string directive)
@@ -62,7 +76,8 @@ internal static class ServerConfig
 
     /// <summary>The redis.conf for the arguments of a server.</summary>
     public static Output<string> Render(Output<string> accepted, IRedisServer server) =>
-        ValuesOf(accepted, server).Apply(values => Render(server.Storage, server.Persistence, values));
+        ValuesOf(accepted, server)
+            .Apply(values => Render(server.Storage, server.Persistence, values.WithDefaultShare));
 
     /// <summary>
     /// The declared settings that the data check compares with the servers' data before they restart.
@@ -102,16 +117,14 @@ internal static class ServerConfig
                 {
                     IsBehindTwemproxy = server.IsBehindTwemproxy,
                     MemoryGuard = server.MemoryGuard,
-                    SurvivesKill = SurvivesKill(server),
+                    SurvivesKill = server.HasReplicas || server.Persistence.AppendOnly != AofSync.Off,
                 };
             });
     }
 
-    /// <summary>Whether the server has the memory guard. Only an unknown memory limit makes that unknown.</summary>
-    public static Output<bool> IsGuarded(IRedisServer server) => server.Resources.Memory.Apply(memory =>
-        server.MemoryGuard
-        && MemoryBudget.NeedsGuard(memory.Bytes, server.MaxMemoryPercent is not null, SurvivesKill(server)));
-
-    private static bool SurvivesKill(IRedisServer server) =>
-        server.HasReplicas || server.Persistence.AppendOnly != AofSync.Off;
+    /// <summary>
+    /// Whether the agent requests the CPU for the memory guard. The percentage doesn't count, because it changes live.
+    /// </summary>
+    public static Output<bool> IsGuarded(IRedisServer server) => server.Resources.Memory.Apply(
+        memory => server.MemoryGuard && MemoryBudget.IsLargeEnoughForGuard(memory.Bytes));
 }

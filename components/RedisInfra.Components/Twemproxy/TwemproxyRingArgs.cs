@@ -112,7 +112,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
     /// data is kept when this setting changes.
     /// </summary>
-    /// <value>An append-only file, synced every second, and snapshots unless set.</value>
+    /// <value>An append-only file, synced every second, unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public RedisPersistence Persistence { get; set; } = new();
 
@@ -121,16 +121,16 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
-    /// <value>Percent, 10 to 90; the share in the memory budget unless set, 65 for 512Mi and 75 for 4Gi.</value>
-    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
+    /// <value>Percent, 10 to 90; unless set, a share that leaves room for a copy of the data: 35 for 512Mi.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 
     /// <summary>
-    /// Whether the agent keeps each server below its memory limit, by defragmenting the server and by slowing writers
-    /// during a save. Without the guard, data gets about 35 % of the limit by default, and no writer is ever slowed.
+    /// Whether the agent keeps a shard with a raised <see cref="MaxMemoryPercent"/> below its memory limit, by
+    /// defragmenting the shard and by giving saves up. It never slows the writers of a pool.
     /// </summary>
     /// <value>true unless set.</value>
-    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
+    [OnChange(ChangeKind.Restart)]
     public bool MemoryGuard { get; set; } = true;
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>

@@ -78,13 +78,13 @@ internal sealed class LinuxProcesses : IProcesses
         return new(Signal: status & 0x7f, ExitCode: (status >> 8) & 0xff, ReadOomKills(parent));
     }
 
-    public long? MeasureMemory(int id, long limit)
+    public MeasuredMemory? MeasureMemory(int id, long limit)
     {
-        if (ProcessMemory.OfGroup(id, limit) is { } used)
-            return used;
+        if (ProcessMemory.OfGroup(id, limit) is { } group)
+            return group;
 
         var ofChild = FindChild(id) is { } child ? ProcessMemory.OfProcess(child.Id) : null;
-        return ProcessMemory.OfProcess(id) + (ofChild ?? 0);
+        return ProcessMemory.OfProcess(id) is { } used ? new(used + (ofChild ?? 0), limit) : null;
     }
 
     public ProcessEntry? FindChild(int id)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Agent.Pods;
 
 namespace RedisInfra.Agent.Adapters;
 
@@ -17,14 +18,16 @@ internal static class ProcessMemory
     /// Reads the control group that the container mounts. Returns null if that group has no limit or a higher limit,
     /// because it may then be the group of the whole node.
     /// </summary>
-    public static long? OfGroup(int id, long limit)
+    public static MeasuredMemory? OfGroup(int id, long limit)
     {
         var version1 = LinuxProcesses.Read(id, $"{Groups}/memory/memory.stat");
         var statistics = version1 != "" ? version1 : LinuxProcesses.Read(id, $"{Groups}/memory.stat");
         var groupLimit = version1 != ""
             ? Field(version1, "hierarchical_memory_limit")
             : Number(LinuxProcesses.Read(id, $"{Groups}/memory.max"));
-        return groupLimit <= limit ? s_unreclaimable.Sum(name => Field(statistics, name)) : null;
+        return groupLimit <= limit
+            ? new(s_unreclaimable.Sum(name => Field(statistics, name) ?? 0), groupLimit.Value)
+            : null;
     }
 
     /// <summary>

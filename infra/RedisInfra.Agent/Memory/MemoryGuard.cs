@@ -29,8 +29,7 @@ internal sealed class MemoryGuard
 
     private readonly ServerFiles _files;
     private readonly Pod _pod;
-    private readonly GuardLimits _limits;
-    private readonly GuardPlanner _planner;
+    private readonly DeclaredMemory _declared;
     private readonly LocalServer _server;
     private readonly MemoryReader _reader;
     private readonly WriteThrottle _throttle;
@@ -38,6 +37,7 @@ internal sealed class MemoryGuard
     private readonly Pause _pause;
     private readonly Func<TimeSpan, Task> _askMaster;
     private readonly long _startedAt;
+    private GuardLimits _limits;
     private GuardRecord _record = new();
     private State _state = new(Process: null);
     private Request _request = new(TimeSpan.Zero, At: 0);
@@ -45,15 +45,15 @@ internal sealed class MemoryGuard
     private long _askedAt;
 
     /// <param name="files">The files of this pod's server.</param>
-    /// <param name="limits">The limits in the server's redis.conf.</param>
+    /// <param name="declared">What the server's redis.conf says about its memory.</param>
     /// <param name="askMaster">Asks the guard of this replica's master to slow writers. It never fails.</param>
-    public MemoryGuard(ServerFiles files, GuardLimits limits, Func<TimeSpan, Task> askMaster)
+    public MemoryGuard(ServerFiles files, DeclaredMemory declared, Func<TimeSpan, Task> askMaster)
     {
         _files = files;
         _pod = files.Pod;
-        _limits = limits;
+        _declared = declared;
+        _limits = new(declared.Limit, files.MaxMemory);
         _askMaster = askMaster;
-        _planner = new GuardPlanner(limits);
         _server = new LocalServer(files);
         _reader = new MemoryReader(files, _server);
         _throttle = new WriteThrottle(_pod.Time, new LocalServer(files));
@@ -81,6 +81,10 @@ internal sealed class MemoryGuard
     private TimeSpan MaxWait => _files.State.Roster is { } roster
         ? TimeSpan.FromMilliseconds(roster.DownAfterMs / 3)
         : TimeSpan.MaxValue;
+
+    /// <summary>False while the budget has room for the worst case. A defragmentation must still be ended.</summary>
+    private bool IsNeeded => _limits.MaxMemory > _declared.SafeMaxMemory || _declared.IsLoweredTo(_limits.Limit)
+        || _state.Plan is { IsBusy: true } || RequestedWait > TimeSpan.Zero;
 
     private TimeSpan RequestedWait =>
         _pod.Time.GetElapsedTime(_request.At) < s_requestLifetime ? _request.Wait : TimeSpan.Zero;
@@ -133,28 +137,31 @@ internal sealed class MemoryGuard
             _reader.Forget();
         }
 
-        if (_state.Process is not { } process || Measure(process) is not { } used)
+        if (_state.Process is not { } process || Measure(process) is not { } used || !IsNeeded)
             return s_routineInterval;
 
+        var planner = new GuardPlanner(_limits);
         var hasChanged = Math.Abs(used - _state.Used) >= NoticeableBytes;
         var isCalm = _state is { Plan.IsBusy: false, Failure: null } && RequestedWait == TimeSpan.Zero;
-        if (!isCalm || _reader.IsWaiting || hasChanged || _planner.IsCloseToLimit(used))
+        if (!isCalm || _reader.IsWaiting || hasChanged || planner.IsCloseToLimit(used))
         {
             var server = await ObserveAsync(process);
-            var plan = _planner.Next(_state.Plan?.State ?? new(), server);
+            var plan = planner.Next(_state.Plan?.State ?? new(), server);
             await ExecuteAsync(plan, server, process);
             _state = _state with { Failure = null };
             if (plan.IsBusy || _reader.IsWaiting)
                 return GuardPlanner.BusyInterval;
         }
 
-        return _planner.IntervalAt(used, hasChanged) ?? s_routineInterval;
+        return planner.IntervalAt(used, hasChanged) ?? s_routineInterval;
     }
 
     /// <returns>The memory in use; null if the server has ended, or if its memory can't be measured.</returns>
     private long? Measure(ServerProcess process)
     {
-        var used = _pod.Processes.MeasureMemory(process.Id, _limits.Limit);
+        var measured = _pod.Processes.MeasureMemory(process.Id, _declared.Limit);
+        var used = measured?.Used;
+        _limits = new(measured?.Limit ?? _limits.Limit, _files.MaxMemory);
         if (used is null && _files.IsServerRunning)
             NoteFailure("neither the server's control group nor its entry in /proc can be read");
         _record = _record.Sample(_pod.Time.GetUtcNow()) with { Used = used ?? 0 };
@@ -173,7 +180,7 @@ internal sealed class MemoryGuard
             ChildTitle = child?.Arguments.FirstOrDefault() ?? "",
             CanDefragment = _state.CanDefragment,
             RequestedWait = RequestedWait,
-            MaxWait = MaxWait,
+            MaxWait = _declared.Guard == GuardMode.WithoutPauses ? TimeSpan.Zero : MaxWait,
         };
     }
 

@@ -1,6 +1,5 @@
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -25,7 +24,7 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
         if (files.State.DriftBaseline is not { } baseline || !baseline.Settings.TryGetValue(Setting, out var expected))
             return;
 
-        var declared = ConfigText.AmountOf(files.DeclaredValue(Setting, "0")) ?? 0;
+        var declared = files.MaxMemory;
         var usual = $"{declared}";
         var raised = $"{RestoreHeadroom.Raise(declared)}";
         if (declared == 0 || (!IsRestoreDeclared && expected != raised))

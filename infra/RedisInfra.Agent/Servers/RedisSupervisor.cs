@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -34,6 +35,7 @@ internal abstract class RedisSupervisor : Supervisor
                 AgentCall.CheckUsers check => await ChangeAsync(() => _reloader.CheckUsersAsync(check.Lines)),
                 AgentCall.CheckSettings check => await _reloader.CheckSettingsAsync(check.Lines),
                 AgentCall.Reload reload => await ChangeAsync(() => ReloadForUpdateAsync(reload.Revision)),
+                AgentCall.LowerMaxMemory => await ChangeAsync(LowerMaxMemoryAsync),
                 AgentCall.FindDrift => await ChangeAsync(_reloader.FindDriftAsync),
                 AgentCall.RewriteAof rewrite => await RewriteAofAsync(rewrite.IsFirst),
                 AgentCall.Repair repair => await ChangeAsync(() => Task.FromResult(Repair(repair.Discard))),
@@ -73,6 +75,16 @@ internal abstract class RedisSupervisor : Supervisor
     {
         await _reloader.ReloadAsync(revertsManualChanges: true);
         Pod.Log.Write("reload", $"an update asks for revision {revision}");
+        return AgentReply.Done;
+    }
+
+    private async Task<AgentReply> LowerMaxMemoryAsync()
+    {
+        // This is saved first, so that a server that doesn't run now gets the lower value when it starts.
+        var share = Files.Configure(Files.State with { MemoryShare = null }).State.MemoryShare;
+        Files.Save(Files.State with { MemoryShare = share });
+        await _reloader.ReloadAsync(revertsManualChanges: false, lowersMaxMemory: true);
+        Pod.Log.Write("reload", $"an update lowers maxmemory to {Amounts.Bytes(Files.MaxMemory)}");
         return AgentReply.Done;
     }
 

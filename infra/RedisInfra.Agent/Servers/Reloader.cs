@@ -26,10 +26,11 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
 
     /// <param name="revertsManualChanges">Only an update reverts changes that were made by hand, because its preview
     /// has named them.</param>
+    /// <param name="lowersMaxMemory">Whether an update has checked the data against the declared maxmemory.</param>
     /// <exception cref="RedisErrorException">
     /// Redis refuses a user or a setting. The next call tries it again.
     /// </exception>
-    public async Task ReloadAsync(bool revertsManualChanges)
+    public async Task ReloadAsync(bool revertsManualChanges, bool lowersMaxMemory = false)
     {
         var current = await server.ReadSetupAsync();
         var info = await server.InfoAsync("server");
@@ -37,6 +38,8 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         var wanted = files.Configure(files.State with { Process = process });
         var hasNewCertificates = wanted.State.Certificates?.Used != files.State.Certificates?.Used;
         var settings = wanted.SettingChanges(current, info.Text("valkey_version"));
+        if (lowersMaxMemory)
+            settings["maxmemory"] = $"{files.MaxMemory}";
         var ports = wanted.PortChanges(hasNewCertificates);
         if (files.Kind == ServerKind.Sentinel && settings.Count + ports.Count > 0)
         {

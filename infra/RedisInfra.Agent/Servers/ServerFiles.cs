@@ -3,6 +3,7 @@ using RedisInfra.Agent.Cluster;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Security.Planning;
 using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
@@ -24,11 +25,13 @@ internal sealed class ServerFiles
         Pod = pod;
         Kind = kind;
         Config = pod.ReadMounted(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config);
+        Memory = DeclaredMemory.In(Config);
         Data = new DataFolder(pod);
         Cluster = new ClusterFiles(this);
         // Guids come from the kernel's random source, and need no library for cryptography.
         State = StateFile.Read(pod, StateFile.Default.ServerState)
             ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
+        MaxMemory = MemoryShare.MaxMemoryOf(Config, State.MemoryShare ?? "");
     }
 
     public Pod Pod { get; }
@@ -37,6 +40,12 @@ internal sealed class ServerFiles
 
     /// <summary>The content of redis.conf or sentinel.conf.</summary>
     public string Config { get; }
+
+    /// <summary>Null for a Sentinel.</summary>
+    public DeclaredMemory? Memory { get; }
+
+    /// <summary>The declared maxmemory that applies to this server now, in bytes; 0 for none.</summary>
+    public long MaxMemory { get; private set; }
 
     public DataFolder Data { get; }
 
@@ -98,7 +107,8 @@ internal sealed class ServerFiles
     {
         var access = Access;
         var certificates = CertificateRotation.Next(state.Certificates, access.Certificates, Pod.Time.GetUtcNow());
-        return new(Config, access, state with { Certificates = certificates })
+        var share = MemoryShare.Choose(Config, access.Settings, state.MemoryShare);
+        return new(Config, access, state with { Certificates = certificates, MemoryShare = share })
         {
             Root = Pod.Root,
             Kind = Kind,
@@ -112,6 +122,8 @@ internal sealed class ServerFiles
     {
         if (state != State)
             StateFile.Write(Pod, state, StateFile.Default.ServerState);
+        if (state.MemoryShare is { } share && share != State.MemoryShare)
+            MaxMemory = MemoryShare.MaxMemoryOf(Config, share);
         State = state;
     }
 

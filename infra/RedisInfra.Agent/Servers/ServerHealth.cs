@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Pods.Planning;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -69,6 +70,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         return report with
         {
             HasLostFiles = volume is { Disk: not null } && HasLostFiles(info),
+            LoweredLimit = FindLoweredLimit(),
             PingSeconds = files.Access.PingSeconds,
             Disk = volume.Disk,
             DiskError = volume.DiskError,
@@ -76,6 +78,14 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
             RecentBufferDisconnections = _bufferDisconnections.Count(info.Number(BufferDisconnections), now),
             RecentClientEvictions = _clientEvictions.Count(info.Number(ClientEvictions), now),
         };
+    }
+
+    private LoweredLimit? FindLoweredLimit()
+    {
+        if (files is not { Memory: { } declared, State.Process: { } process })
+            return null;
+        var actual = _pod.Processes.MeasureMemory(process.Id, declared.Limit)?.Limit ?? declared.Limit;
+        return declared.IsLoweredTo(actual) ? new(declared.Limit, actual) : null;
     }
 
     /// <summary>Whether files that the server has written were deleted. It keeps running without noticing.</summary>

@@ -28,8 +28,8 @@ internal class ServerSupervisor : RedisSupervisor
     {
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
-        if (kind != ServerKind.TestPod && GuardLimits.In(Files.Config) is { } limits)
-            _guard = new MemoryGuard(Files, limits, AskMasterToSlowWritersAsync);
+        if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off } memory)
+            _guard = new MemoryGuard(Files, memory, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
         {
             if (added.Kind is EventKind.Failover or EventKind.Switchover)

@@ -3,6 +3,7 @@ using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Storage.Planning;
 using RedisInfra.Agent.Zookeeper;
 using RedisInfra.Contract.Events;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Contract.Storage;
@@ -208,11 +209,13 @@ internal sealed class FolderSupervisor : Supervisor
     {
         if (_kind == ServerKind.Zookeeper)
             return new();
-        var settings = ConfigText.Settings(Pod.ReadMounted(PodLayout.Config));
+        var config = Pod.ReadMounted(PodLayout.Config);
+        var share = MemoryShare.Choose(config, Pod.Access.Read("settings"), current: null);
+        var settings = ConfigText.Settings(config);
         var databases = ConfigText.AmountOf(settings.GetValueOrDefault("databases", ""));
         return new()
         {
-            MaxMemory = ConfigText.AmountOf(settings.GetValueOrDefault("maxmemory", "")) ?? 0,
+            MaxMemory = MemoryShare.MaxMemoryOf(config, share),
             Databases = (int?)databases ?? ServerLimits.UsualDatabases,
         };
     }

@@ -27,3 +27,8 @@ public sealed record GuardReport
     /// <summary>Why the guard doesn't work, as a clause; null if it works.</summary>
     public string? Failure { get; init; }
 }
+
+/// <summary>A webhook or an autoscaler has lowered the memory limit of a server's container.</summary>
+/// <param name="Declared">The declared limit, in bytes.</param>
+/// <param name="Actual">The limit of the container's control group, in bytes.</param>
+public sealed record LoweredLimit(long Declared, long Actual);

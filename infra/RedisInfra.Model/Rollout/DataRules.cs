@@ -25,11 +25,16 @@ public static class DataRules
         // A server whose persistence is switched off still loads the files that it has.
         var loading = restarting.Where(server => !emptied.Contains(server)
             || server.Pod is { IsEphemeral: false, Server: RedisServer { IsSaved: true } }).ToList();
+        // A lower maxmemory also reaches the servers that don't restart.
+        var resized = loading.Concat(
+            from server in servers
+            where !server.Restarts && declared.MaxMemory < server.MaxMemory
+            select server with { Restarts = true }).ToList();
         Risk?[] risks =
         [
             CheckEmptyRestart(subject, declared, emptied),
-            MemoryRules.Check(subject, declared, loading, servers),
-            MemoryRules.CheckUnmeasured(subject, declared, loading),
+            MemoryRules.Check(subject, declared, resized, servers),
+            MemoryRules.CheckUnmeasured(subject, declared, resized),
             CheckFormat(subject, declared, loading),
             CheckDatabases(subject, declared, loading),
             CheckModules(subject, declared, loading),

@@ -33,11 +33,7 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// The share of data with the memory guard, by the smallest limit that gets it. A smaller server fills its room
     /// faster than the guard can react, so its budget reserves the worst case.
     /// </summary>
-    private static readonly (long Limit, int Percent)[] s_guardedShares =
-        [(4L << 30, 75), (1 << 30, 70), (512 << 20, 65), (384 << 20, 50)];
-
-    /// <summary>Whether the agent guards the server's memory.</summary>
-    public bool IsGuarded { get; private init; }
+    private static readonly (long Limit, int Percent)[] s_guardedShares = [(384 << 20, 50)];
 
     /// <summary>proto-max-bulk-len. SETBIT and SETRANGE make a string of this size from a few bytes.</summary>
     public long LargestString { get; private init; }
@@ -57,18 +53,16 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
         return new(data, Math.Max(buffers, data / 4), buffers) { LargestString = Math.Min(data, MaxString) };
     }
 
-    /// <summary>The budget of a server that has the memory guard if it <see cref="NeedsGuard"/>.</summary>
+    /// <summary>The budget of a server that has the memory guard.</summary>
     /// <param name="limit">The memory limit of the container.</param>
     /// <param name="percent">
     /// The percentage of the limit that is used for data; null unless the user has set it.
     /// </param>
-    /// <param name="survivesKill">Whether an AOF or a replica keeps the keys if the server is killed after all.</param>
-    public static MemoryBudget Create(long limit, int? percent = null, bool survivesKill = true)
+    /// <param name="reliesOnGuard">Whether the default share may leave less room than the worst case needs.</param>
+    public static MemoryBudget Create(long limit, int? percent = null, bool reliesOnGuard = true)
     {
-        if (!NeedsGuard(limit, isShareDeclared: percent is not null, survivesKill))
-            return Unguarded(limit);
-        if (GuardedPercent(limit) is not { } usualPercent)
-            return Unguarded(limit, percent) with { IsGuarded = true };
+        if (GuardedPercent(limit) is not { } usualPercent || (percent is null && !reliesOnGuard))
+            return Unguarded(limit, percent);
 
         // Clients, replicas and copied pages each get a third of the room that the usual share of data leaves.
         var room = limit - Reserve - PercentOf(limit, usualPercent);
@@ -76,14 +70,12 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
         var data = PercentOf(limit, percent ?? usualPercent);
         return new(data, Math.Max(buffers, LargestKey(data) * 5 / 4), buffers)
         {
-            IsGuarded = true,
             LargestString = Math.Min(Math.Min(data, room), MaxString),
         };
     }
 
-    /// <summary>False if the default budget reserves the worst case, so that the guard would never act.</summary>
-    public static bool NeedsGuard(long limit, bool isShareDeclared, bool survivesKill) =>
-        isShareDeclared || (survivesKill && GuardedPercent(limit) is not null);
+    /// <summary>Whether the default share of a server with this limit may rely on the guard.</summary>
+    public static bool IsLargeEnoughForGuard(long limit) => GuardedPercent(limit) is not null;
 
     /// <summary>
     /// The budget for a shard of twemproxy. One connection carries the replies for all clients of a proxy, and closing

@@ -6,6 +6,7 @@ using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;
 using RedisInfra.Redis.Diagnostics;
@@ -139,6 +140,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
             Refuse((await review.ObserveDataAsync(await ReadAfreshAsync(), old, either.Token)).Risks);
+        if (restart.LowersMaxMemory)
+            await review.LowerMaxMemoryAsync(restart, either.Token);
         if (phase != StopPhase.Running)
             Refuse(await review.Stop.FindRisksAsync(await ReadAfreshAsync(), either.Token));
 
@@ -255,8 +258,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     }
 
     /// <summary>
-    /// The id of the change. It stays the same as long as the declared workloads do, so an interrupted change continues
-    /// with the same consent. Each stop and each start is a change of its own.
+    /// The id of the change. It stays the same as long as the declared workloads and maxmemory do, so an interrupted
+    /// change continues with the same consent. Each stop and each start is a change of its own.
     /// </summary>
     private static PropertyValue ChangeOf(CheckRequest request)
     {
@@ -264,7 +267,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             return PropertyValue.Computed;
         var last = request.OldInputs.Text(ChangeName);
         var isSame = PropertyValues.Same(request.OldInputs.Find("workloads"), request.NewInputs.Find("workloads"))
-            && request.OldInputs.IsStopped() == request.NewInputs.IsStopped();
-        return new(last is not null && isSame ? last : Consent.Next(last ?? request.Urn, digests.Values.Order()));
+            && request.OldInputs.IsStopped() == request.NewInputs.IsStopped()
+            && MaxMemoryIn(request.OldInputs) == MaxMemoryIn(request.NewInputs);
+        string[] parts = [.. digests.Values.Order(), $"{MaxMemoryIn(request.NewInputs)}"];
+        return new(last is not null && isSame ? last : Consent.Next(last ?? request.Urn, parts));
+
+        static long? MaxMemoryIn(PropertyBag bag) => bag.Read<DataCheckSpec>(SpecJson.InputName)?.MaxMemory;
     }
 }

@@ -59,6 +59,9 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     public IReadOnlyList<long> LoweredMaxMemory =>
         [.. Servers.Select(MaxMemoryOf).Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order()];
 
+    /// <summary>Whether the change lowers maxmemory. Agents only apply that when they are told to.</summary>
+    public bool LowersMaxMemory => Inputs.Servers.MaxMemory < OldInputs?.Servers.MaxMemory;
+
     /// <summary>The question that only a test pod can answer, for a message; null if there is none.</summary>
     public string? TestPodQuestion
     {

@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
@@ -55,8 +57,9 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         ServerObjects objects, DeclaredChange? old, CancellationToken cancellationToken)
     {
         var restarting = objects.Pods.Where(pod => Restarts(pod, objects.WorkloadOf(pod))).ToList();
-        if (restarting.Count == 0)
-            return new(inputs, old, []) { OtherPods = objects.Pods };
+        var withoutRestart = new Restart(inputs, old, []) { OtherPods = objects.Pods };
+        if (restarting.Count == 0 && !withoutRestart.LowersMaxMemory)
+            return withoutRestart;
 
         var last = (old ?? inputs).Pod;
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, objects.WorkloadOf(pod)))
@@ -141,6 +144,18 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             var pod = await client.GetAsync<V1Pod>(Namespace, name, cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
             await new AofRewrite(environment.Time, client, pod).RunAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>Lowers the maxmemory of the servers that keep running. A pod that starts gets it by itself.</summary>
+    public async Task LowerMaxMemoryAsync(Restart restart, CancellationToken cancellationToken)
+    {
+        foreach (var pod in restart.OtherPods.Where(pod => !pod.IsTerminating()))
+        {
+            var reply = await environment.CallAsync(client, pod, new AgentCall.LowerMaxMemory(), cancellationToken);
+            // A broken pod doesn't hold the change up. It keeps its higher maxmemory until it is replaced.
+            if (reply.Outcome is not (AgentOutcome.Done or AgentOutcome.NoServer) && !PodAgent.IsDown(pod))
+                throw new IOException($"{pod.Name()} hasn't lowered its maxmemory: {reply.Message}. Run up again");
         }
     }
 

@@ -8,7 +8,7 @@ namespace Kubernetes.Tests.Reliability;
 public sealed class ChangeTests : ClusterTrial
 {
     [LabTheory]
-    [InlineData("a setting that restarts all pods", "maxMemoryPercent: 40")]
+    [InlineData("a setting that restarts all pods", "memoryGuard: false")]
     [InlineData("a setting that restarts nothing", "config: { maxmemory-samples: \"7\" }")]
     [InlineData("TLS is switched on beside plain text", "tls: { plainText: true }")]
     [InlineData("new passwords of RedisInfra's own users", "systemUsersRevision: second")]
@@ -46,8 +46,8 @@ public sealed class ChangeTests : ClusterTrial
             await UpAsync(shards: "4");
             await UpAsync();
             await UpAsync(shards: "4");
-            await UpAsync("maxMemoryPercent: 40", shards: "4");
-            await UpAsync("maxMemoryPercent: 40");
+            await UpAsync("memoryGuard: false", shards: "4");
+            await UpAsync("memoryGuard: false");
         });
 
     [LabFact]

@@ -101,14 +101,14 @@ public sealed class DamageTests : AgentTest
     [InlineData(false)]
     public async Task LogThatWasSwitchedOffByHand_DoesNotReplaceANewerSnapshot(bool isLogDeclared)
     {
-        await StartAsync();
+        await StartAsync(RedisPersistence.Both());
         await AskAsync("SET", "key", "old");
         await AskAsync("CONFIG", "SET", "appendonly", "no");
         await Pod.UntilAsync(() => Task.FromResult(File.Exists($"{Pod.Store}/redisinfra-log-ended")), Deadline);
         await AskAsync("SET", "key", "new");
         await Pod.StopAsync(Deadline);
 
-        await StartAsync(isLogDeclared ? new() : RedisPersistence.Rdb());
+        await StartAsync(isLogDeclared ? RedisPersistence.Both() : RedisPersistence.Rdb());
 
         Assert.Equal("new", await AskAsync("GET", "key"));
         await AskAsync("SET", "key", "newest");

@@ -75,7 +75,7 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
     {
         var users = UserLines.Format("app", "~* +get", "x");
         var revision = Pod.Mount(users);
-        await StartAsync();
+        await StartAsync(RedisPersistence.Both());
         Assert.Empty(await DriftAsync());
 
         await AskAsync("ACL", "DELUSER", "app", "redisinfra-agent");
@@ -93,6 +93,30 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
         Assert.Equal([Unsafe], await DriftAsync());
         Assert.Equal(" 1073741824", await SettingsAsync("notify-keyspace-events", "maxmemory"));
         Assert.NotEqual("", await SettingsAsync("save"));
+    }
+
+    [Fact]
+    public async Task Share_ThatIsHigher_AppliesLive_AndALowerOneOnlyOnRequest_EvenAfterARestart()
+    {
+        await StartAsync();
+
+        await ReloadAsync(MountShare(percent: 75));
+        Assert.Equal($"{192 << 20}", await SettingsAsync("maxmemory"));
+
+        await ReloadAsync(MountShare(percent: 25));
+        Assert.Equal($"{192 << 20}", await SettingsAsync("maxmemory"));
+        Signals.KillGroup(Pod.Server!);
+        await Pod.UntilReadyAsync(false, Deadline);
+        Pod.StartServer();
+        await Pod.UntilReadyAsync(true, Deadline);
+        Assert.Equal($"{192 << 20}", await SettingsAsync("maxmemory"));
+
+        await CallAsync(new AgentCall.LowerMaxMemory());
+        Assert.Equal($"{64 << 20}", await SettingsAsync("maxmemory"));
+        Assert.Empty(await DriftAsync());
+
+        string MountShare(int percent) =>
+            Pod.Mount(settings: LiveSettings.ShareOf(Pod.Values with { MaxMemoryPercent = percent }));
     }
 
     [Fact]

@@ -12,24 +12,27 @@ public sealed class SlowServerTests() : AgentTest(hangSeconds: 20)
         await StartAsync();
 
         // With several clients, the next sleep is always waiting when a sleep ends.
-        await Task.WhenAll(KeepBusyAsync(), KeepBusyAsync(), KeepBusyAsync());
+        var clients = await Task.WhenAll(ConnectAsync(), ConnectAsync(), ConnectAsync());
+        await Task.WhenAll(clients.Select(KeepBusyAsync));
 
         await Pod.UntilReadyAsync(true, Deadline);
         Assert.Contains("the server doesn't answer", Pod.Log);
         Assert.DoesNotContain("\"kill\"", Pod.Log);
     }
 
-    private async Task KeepBusyAsync()
+    private Task<RespConnection> ConnectAsync() => RespConnection.ConnectAsync(
+        new()
+        {
+            Name = Pod.Address,
+            Connect = token => Pod.ConnectAsync(ServerDefaults.Port, token),
+            Password = LocalPod.Password,
+            CommandTimeout = TimeSpan.FromSeconds(30),
+        },
+        Deadline);
+
+    private async Task KeepBusyAsync(RespConnection client)
     {
-        await using var client = await RespConnection.ConnectAsync(
-            new()
-            {
-                Name = Pod.Address,
-                Connect = token => Pod.ConnectAsync(ServerDefaults.Port, token),
-                Password = LocalPod.Password,
-                CommandTimeout = TimeSpan.FromSeconds(30),
-            },
-            Deadline);
+        await using var _ = client;
         for (var round = 0; round < 7; round++)
             await client.ExecuteAsync(Deadline, "DEBUG", "SLEEP", "2.6");
     }

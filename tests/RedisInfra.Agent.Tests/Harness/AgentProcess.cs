@@ -63,7 +63,7 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public IReadOnlyList<string> ListModules(int id) => [];
 
-    public long? MeasureMemory(int id, long limit) => throw new NotSupportedException();
+    public MeasuredMemory? MeasureMemory(int id, long limit) => throw new NotSupportedException();
 
     public ProcessEntry? FindChild(int id) => throw new NotSupportedException();
 

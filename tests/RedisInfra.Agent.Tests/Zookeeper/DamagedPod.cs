@@ -114,7 +114,7 @@ internal sealed class DamagedPod : World, IProcesses, INetwork, IDecisionLog, ID
 
     ProcessEnd? IProcesses.ReadEnd(int id) => null;
 
-    long? IProcesses.MeasureMemory(int id, long limit) => throw new NotSupportedException();
+    MeasuredMemory? IProcesses.MeasureMemory(int id, long limit) => throw new NotSupportedException();
 
     ProcessEntry? IProcesses.FindChild(int id) => throw new NotSupportedException();
 

@@ -29,7 +29,7 @@ public sealed class ArgsTests
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "example.com/rack",
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
-        ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
+        ["Persistence"] = args => args.Persistence = RedisPersistence.Both(),
         ["EndpointType"] = args => args.EndpointType = RedisEndpointType.Hostname,
         ["NodeTimeout"] = args => args.NodeTimeout = TimeSpan.FromSeconds(5),
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",

@@ -80,7 +80,7 @@ internal static class ArgsChanges
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["MemoryGuard"] = args => args.MemoryGuard = false,
-        ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 50,
+        ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 70,
         ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
         ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
         ["Password"] = args => args.Password = "another-password",

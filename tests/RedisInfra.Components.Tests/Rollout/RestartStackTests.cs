@@ -1,5 +1,6 @@
 using System.Net;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
@@ -58,9 +59,27 @@ public sealed class RestartStackTests
         var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, maxMemoryPolicy: allkeys-lru");
 
         var consent = ConsentIn(await stack.RefusesAsync(Smaller, "RI4805 ", "would evict about"));
+        Assert.DoesNotContain(stack.Cluster.Requests, request => request.Body is AgentCall.LowerMaxMemory);
 
-        (await stack.UpAsync($"{Smaller}, {consent}")).Says("[effect: data-loss]", "restarted");
+        (await stack.UpAsync($"{Smaller}, {consent}")).Says("[effect: data-loss]");
+        Assert.Contains(stack.Cluster.Requests, request => request.Body is AgentCall.LowerMaxMemory);
         await stack.RefusesAsync($"{Smaller}, {consent}, resources: {{ memory: 200Mi }}", "RI4805 ");
+    }
+
+    [Theory, Topologies(Except = "zookeeper")]
+    public async Task Up_OtherShareForData_RestartsNothing_AndAnOldConsentAllowsNoNewEviction(string topology)
+    {
+        var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, maxMemoryPolicy: allkeys-lru");
+        var pods = PodUids();
+
+        await stack.UpAsync("maxMemoryPercent: 75");
+        var consent = ConsentIn(await stack.RefusesAsync("maxMemoryPercent: 11", "RI4805 "));
+        await stack.UpAsync($"maxMemoryPercent: 11, {consent}");
+        await stack.RefusesAsync($"maxMemoryPercent: 10, {consent}", "RI4805 ");
+
+        Assert.Equal(pods, PodUids());
+
+        List<string> PodUids() => [.. stack.Cluster.OfKind(Kinds.Pod).Select(pod => $"{pod["metadata"]!["uid"]}")];
     }
 
     [Theory]

@@ -31,7 +31,7 @@ public sealed class ArgsTests
         ["FailoverTimeout"] = args => args.FailoverTimeout = TimeSpan.FromSeconds(200),
         ["MinReplicasToWrite"] = args => args.MinReplicasToWrite = 1,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
-        ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
+        ["Persistence"] = args => args.Persistence = RedisPersistence.Both(),
         ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",

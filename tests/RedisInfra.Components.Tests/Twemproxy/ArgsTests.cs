@@ -37,7 +37,7 @@ public sealed class ArgsTests
         ["Pool.EjectAfterFailures"] = args => args.Pools[0].EjectAfterFailures = 3,
         ["Pool.Preconnect"] = args => args.Pools[0].Preconnect = true,
         ["Pool.Storage"] = args => args.Pools[0].Storage = new RedisStorage.Ephemeral(),
-        ["Pool.Persistence"] = args => args.Pools[0].Persistence = new RedisPersistence { Snapshots = false },
+        ["Pool.Persistence"] = args => args.Pools[0].Persistence = RedisPersistence.Both(),
         ["Pool.MemoryGuard"] = args => args.Pools[0].MemoryGuard = false,
         ["Pool.MaxMemoryPercent"] = args => args.Pools[0].MaxMemoryPercent = 50,
         ["Pool.AllowDataLoss"] = args => args.Pools[0].AllowDataLoss = "always",

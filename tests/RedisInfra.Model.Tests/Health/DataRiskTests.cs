@@ -25,6 +25,15 @@ public sealed class DataRiskTests
     }
 
     [Fact]
+    public void Evaluate_WebhookHasLoweredTheMemoryLimit_IsAtRisk()
+    {
+        var reply = TestDeployment.Reply(new() { LoweredLimit = new(Declared: 512 << 20, Actual: 256 << 20) });
+        _cache.ChangePod(0, pod => pod with { Agent = reply });
+
+        _cache.AssertFindings("RI4957 AtRisk Warn cache-0");
+    }
+
+    [Fact]
     public void Evaluate_ForeignMasterHasTheLabels_FailsTheUpdate()
     {
         _cache.AddPod(_cache.Pod(1) with { Name = "copy", Workload = null, Agent = TestDeployment.Master(keys: 1) });

@@ -148,19 +148,18 @@ public sealed class DataRulesTests
         var budget = MemoryBudget.Create(limit * Mi);
         var room = (limit * Mi) - MemoryBudget.Reserve - budget.Data;
 
-        Assert.Equal((data, true), (Amounts.Bytes(budget.Data), budget.IsGuarded));
+        Assert.Equal(data, Amounts.Bytes(budget.Data));
         Assert.InRange(budget.Clients + budget.Replication, 0, room);
         Assert.InRange(budget.LargestString, 0, room);
         Assert.InRange(MemoryBudget.LargestKey(budget.Data), 0, Math.Min(room / 3, budget.Clients));
     }
 
     [Fact]
-    public void MemoryBudget_ThatReservesTheWorstCase_HasNoGuard_UnlessTheShareIsDeclared()
+    public void MemoryBudget_ThatCannotRelyOnTheGuard_ReservesTheWorstCase_UnlessTheShareIsDeclared()
     {
         Assert.Equal(MemoryBudget.Unguarded(256 * Mi), MemoryBudget.Create(256 * Mi));
-        Assert.Equal(MemoryBudget.Unguarded(512 * Mi), MemoryBudget.Create(512 * Mi, survivesKill: false));
-        Assert.True(MemoryBudget.Create(256 * Mi, percent: 20).IsGuarded);
-        Assert.Equal(MemoryBudget.Create(512 * Mi, 60), MemoryBudget.Create(512 * Mi, 60, survivesKill: false));
+        Assert.Equal(MemoryBudget.Unguarded(512 * Mi), MemoryBudget.Create(512 * Mi, reliesOnGuard: false));
+        Assert.Equal(MemoryBudget.Create(512 * Mi, 60), MemoryBudget.Create(512 * Mi, 60, reliesOnGuard: false));
     }
 
     [Fact]

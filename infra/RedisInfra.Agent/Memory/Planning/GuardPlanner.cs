@@ -171,7 +171,7 @@ public sealed class GuardPlanner(GuardLimits limits)
     private GuardPlan.Slowdown? Slowdown(GuardState state, MemoryObservation server)
     {
         // CLIENT PAUSE cancels an atomic migration, and can crash the source during the handoff (seen with Redis 8.6).
-        if (server.IsMigrating || server.Info.IsLoading)
+        if (server.IsMigrating || server.Info.IsLoading || server.MaxWait == TimeSpan.Zero)
             return null;
 
         GuardPlan.Slowdown?[] needs = [ForMemory(state, server), ForSync(state, server), ForReplica(server)];

@@ -31,7 +31,7 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     /// <summary>The wait for writers that the guard of a replica asks for; zero if no replica asks.</summary>
     public TimeSpan RequestedWait { get; init; }
 
-    /// <summary>The longest time for which writes may be paused without causing a failover.</summary>
+    /// <summary>The longest time for which writes may be paused; zero if they may never be slowed.</summary>
     public TimeSpan MaxWait { get; init; } = TimeSpan.MaxValue;
 
     public bool IsMaster => Info.Text("role") == "master";

@@ -22,6 +22,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// </summary>
     public const string Nobody = "127.0.0.1 1";
 
+    private const string MaxMemory = "maxmemory";
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
@@ -129,6 +130,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 masteruser {PodLayout.ReplicaUser}
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
+            State.MemoryShare ?? "",
             Access.Settings,
             Users,
         ];
@@ -160,12 +162,19 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 changes[name] = fallback;
         }
 
+        // Somebody may have raised maxmemory by hand, and only an update that has checked the data may lower it.
+        if (AmountIn(changes) < AmountIn(now.Settings))
+            changes.Remove(MaxMemory);
+
         // A reload lifts no fence. And it only lowers the number of replicas that a master needs, because new replicas
         // may not exist yet: the resource Topology raises the number when they do.
         var needsFewerReplicas = WriteFence.ReplicasIn(changes) < WriteFence.ReplicasIn(now.Settings);
         if (!needsFewerReplicas || WriteFence.IsAnyIn(now.Settings))
             changes.Remove(WriteFence.ReplicasSetting);
         return changes;
+
+        static long? AmountIn(IReadOnlyDictionary<string, string> settings) =>
+            ConfigText.AmountOf(settings.GetValueOrDefault(MaxMemory, ""));
     }
 
     /// <summary>The min-replicas-to-write of a server that isn't fenced.</summary>
@@ -179,7 +188,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
 
     private Dictionary<string, string> Settings()
     {
-        var settings = ConfigText.Settings(Access.Settings);
+        var settings = ConfigText.Settings($"{State.MemoryShare}\n{Access.Settings}");
         if (Access.PeerPassword != "")
             settings[Kind == ServerKind.Sentinel ? "auth-pass" : "masterauth"] = Access.PeerPassword;
         return settings;

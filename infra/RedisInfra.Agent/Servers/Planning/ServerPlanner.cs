@@ -51,6 +51,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             IsFromAof = files.HasAof,
             Conversion = files.ConversionTo(isAofDeclared),
             Certificates = state.Certificates,
+            MemoryShare = state.MemoryShare,
             Roster = state.Roster,
         };
 

@@ -41,6 +41,9 @@ public sealed record ServerState(string Password)
     /// </summary>
     public Conversion Conversion { get; init; }
 
+    /// <summary>The lines of the <see cref="Contract.Memory.MemoryShare"/> that applies; null in a new pod.</summary>
+    public string? MemoryShare { get; init; }
+
     /// <summary>The server's certificates; null if it never had any.</summary>
     public CertificateRotation? Certificates { get; init; }
 

@@ -1,18 +1,29 @@
 using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;
 
-/// <summary>Judges what the memory guard of a server reports.</summary>
+/// <summary>Judges the memory limit of a server, and what its memory guard reports.</summary>
 internal static class MemoryGuardRules
 {
     /// <summary>The second attempt is the usual way in which the guard finishes a save under heavy writes.</summary>
     private const int UsualFailedAttempts = 1;
 
-    public static IEnumerable<Finding> Check(string pod, GuardReport? guard)
+    public static IEnumerable<Finding> Check(string pod, HealthReport health)
     {
-        if (guard is null)
+        if (health.LoweredLimit is var (declared, actual))
+        {
+            yield return Finding.About(
+                pod, HealthLevel.AtRisk, HealthErrors.MemoryGuardInsufficient,
+                $"The server's memory limit is {Amounts.Bytes(actual)}, but maxmemory is sized for the declared "
+                    + $"{Amounts.Bytes(declared)}.",
+                "Exempt these pods from the webhook or autoscaler that has lowered the limit, and restart them. Or "
+                    + "declare the lower limit, so that up checks whether the data fits.");
+        }
+
+        if (health.MemoryGuard is not { } guard)
             yield break;
 
         foreach (var problem in Problems(guard))

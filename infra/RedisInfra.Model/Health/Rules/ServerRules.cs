@@ -107,7 +107,7 @@ internal static class ServerRules
             yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.StaleReplicaPromoted, text);
         }
 
-        foreach (var finding in MemoryGuardRules.Check(pod.Name, health.MemoryGuard))
+        foreach (var finding in MemoryGuardRules.Check(pod.Name, health))
             yield return finding;
 
         if (health.FoldersSetAside is { } folders)

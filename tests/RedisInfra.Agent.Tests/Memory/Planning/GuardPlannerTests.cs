@@ -23,14 +23,44 @@ public sealed class GuardPlannerTests
     [InlineData(512, 333, 435)]
     [InlineData(4096, 3072, 3584)]
     [InlineData(512, 460, 486)]
+    [InlineData(256, 333, 243)]
     public void Threshold_Always_LeavesRoomAboveMaxMemory(long limit, long maxMemory, long threshold) =>
         Assert.Equal(threshold, new GuardLimits(limit * Mi, maxMemory * Mi).Threshold / Mi);
 
     [Fact]
     public void Limits_InAConfiguration_AreOnlyFoundWithTheirLine()
     {
-        Assert.Null(GuardLimits.In("maxmemory 5\n"));
-        Assert.Equal(s_limits, GuardLimits.In($"maxmemory 5\n{s_limits.ConfigLine}\n"));
+        var declared = new DeclaredMemory(512 * Mi, GuardMode.WithoutPauses, 180 * Mi);
+
+        Assert.Null(DeclaredMemory.In("maxmemory 5\n"));
+        Assert.Equal(declared, DeclaredMemory.In($"maxmemory 5\n{declared.ConfigLine}\n"));
+    }
+
+    [Theory]
+    [InlineData(100, 70, null, 70)]
+    [InlineData(100, 40, null, 40)]
+    [InlineData(100, 80, 70, 80)]
+    [InlineData(100, 60, 70, 70)]
+    [InlineData(100, null, 70, 70)]
+    [InlineData(100, null, 40, 55)]
+    [InlineData(200, 140, 70, 70)]
+    [InlineData(200, 140, null, 55)]
+    public void Share_OfARunningPod_OnlyGrows_AndOnlyForItsOwnLimit(int limit, int? mounted, int? current, int chosen)
+    {
+        var config = $"maxmemory 55\n{new DeclaredMemory(100, GuardMode.On, 35).ConfigLine}\n";
+        var settings = mounted is null ? "" : new MemoryShare(limit, $"maxmemory {mounted}\n").SettingsLine;
+
+        var lines = MemoryShare.Choose(config, settings, current is null ? null : $"maxmemory {current}");
+
+        Assert.Equal(chosen, MemoryShare.MaxMemoryOf(config, lines));
+    }
+
+    [Fact]
+    public void Writers_BehindTwemproxy_AreNeverSlowed_ButASaveIsGivenUp()
+    {
+        var plan = s_planner.Next(new(), Observe(500, "") with { Child = Child, MaxWait = TimeSpan.Zero });
+
+        Assert.Equal((null, Child), (plan.Slows, plan.StopsChild));
     }
 
     [Theory]

@@ -257,14 +257,14 @@ files:
     client-output-buffer-limit normal 51450129 0 0 replica 51450129 0 0 pubsub 51450129 0 0
     proto-max-bulk-len 154350388
     repl-backlog-size 16777216
-    # memory-guard 536870912 348966092
+    # memory-limit 536870912 On 188543951
 
     # Persistence.
     dir /data
     appendonly yes
     appendfsync everysec
     no-appendfsync-on-rewrite no
-    save 3600 1 300 100 60 10000
+    save ""
 
     # The time that a stopping master waits for lagging replicas.
     shutdown-timeout 10

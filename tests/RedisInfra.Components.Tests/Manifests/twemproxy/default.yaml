@@ -58,7 +58,7 @@ spec:
   image: docker.io/library/redis:8.8.2
   isPool: true
   masters: 3
-  maxMemory: 348966092
+  maxMemory: 188543951
   members: [cache-main-0, cache-main-1, cache-main-2]
   memoryLimit: 536870912
   modules: []
@@ -185,7 +185,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
-maxMemory: 348966092
+maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main
@@ -339,19 +339,19 @@ files:
     protected-mode no
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 348966092
-    maxmemory-clients 102900258
-    client-output-buffer-limit normal 102900258 0 0 replica 51450129 0 0 pubsub 102900258 0 0
-    proto-max-bulk-len 154350388
+    maxmemory 188543951
+    maxmemory-clients 107374182
+    client-output-buffer-limit normal 107374182 0 0 replica 53687091 0 0 pubsub 107374182 0 0
+    proto-max-bulk-len 188543951
     repl-backlog-size 16777216
-    # memory-guard 536870912 348966092
+    # memory-limit 536870912 WithoutPauses 188543951
 
     # Persistence.
     dir /data
     appendonly yes
     appendfsync everysec
     no-appendfsync-on-rewrite no
-    save 3600 1 300 100 60 10000
+    save ""
 
     # The server waits here until the agent has written the next file, with users and ports.
     include /run/redisinfra/gate
@@ -668,7 +668,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
-maxMemory: 348966092
+maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main
