@@ -24,7 +24,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     public static async Task<TemporaryServer> ConnectAsync(RestoreRequest request)
     {
         var server = new TemporaryServer(await OpenAsync());
-        server.Version = ServerVersion.Parse(ServerVersion.TextOf(await server.Keys.InfoAsync("server", default)));
+        server.Version = ServerVersion.Of(await server.Keys.InfoAsync("server", default));
         await Sidecar.LoadModulesAsync(server.Keys);
         await Sidecar.TrySetAsync(server.Keys, request.Encodings());
         return server;

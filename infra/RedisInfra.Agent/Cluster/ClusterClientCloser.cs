@@ -20,9 +20,8 @@ internal sealed class ClusterClientCloser(Pod pod, LocalServer server)
     public Task BeforeDemotionAsync() => Requests.TryAsync(pod.Time, s_timeout, async deadline =>
     {
         // Valkey redirects blocked clients, too.
-        if ((await server.ReadVersionAsync()).IsValkey)
-            return null;
-        if ((await server.InfoAsync("clients")).Number("blocked_clients") == 0)
+        var info = await server.InfoAsync("server", "clients");
+        if (ServerVersion.Of(info).IsValkey || info.Number("blocked_clients") == 0)
             return null;
 
         await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");

@@ -105,14 +105,14 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var replicas = OnlineReplicas(await server.InfoAsync("replication"));
         var input = new SwitchoverInput(self, _pod.IsLeaving, replicas, Waited: TimeSpan.Zero)
         {
-            IsRequested = true,
+            RequestCause = cause,
             WantedReplica = request.Replica,
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
         if (decision.Step != NodeStep.SwitchOver)
             return new(AgentOutcome.Refused, decision.Reason);
-        await ExecuteAsync(decision with { Cause = cause }, self);
+        await ExecuteAsync(decision, self);
         return new(AgentOutcome.Done, decision.Reason);
     }
 

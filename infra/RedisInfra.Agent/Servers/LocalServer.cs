@@ -45,8 +45,7 @@ internal sealed class LocalServer(ServerFiles files)
     public async Task<InfoText> InfoAsync(params string[] sections) =>
         InfoText.Parse((await SendAsync(["INFO", .. sections])).Text);
 
-    public async Task<ServerVersion> ReadVersionAsync() =>
-        ServerVersion.Parse(ServerVersion.TextOf(await InfoAsync("server")));
+    public async Task<ServerVersion> ReadVersionAsync() => ServerVersion.Of(await InfoAsync("server"));
 
     public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await SendAsync("CLUSTER", "NODES")).Text);
 

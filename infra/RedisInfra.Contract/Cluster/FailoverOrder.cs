@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Cluster;
 
-/// <summary>Tells the agent of a replica to run CLUSTER FAILOVER.</summary>
+/// <summary>Tells the agent of a replica to run CLUSTER FAILOVER, or the agent of a master to switch over.</summary>
 /// <param name="Step">The kind of failover.</param>
 /// <param name="Ticket">
 /// The ticket from the receiver's last answer. It is valid once, so an old order can't be replayed.

@@ -51,6 +51,9 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
         return new ServerVersion(isValkey, Number(parts, 0), Number(parts, 1));
     }
 
+    /// <summary>Reads the version from the section "server" of INFO.</summary>
+    public static ServerVersion Of(InfoText info) => Parse(TextOf(info));
+
     /// <summary>The text for <see cref="Parse"/>; "" if the server doesn't say. Valkey reports a redis_version, too.
     /// </summary>
     public static string TextOf(InfoText info) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
@@ -19,21 +20,9 @@ internal sealed record NamedClient(string Id, string Address, string Name, strin
         {
             if (!line.Contains(wanted, StringComparison.Ordinal))
                 continue;
-            clients.Add(new NamedClient(
-                Field(line, "id"), Field(line, "addr"), Field(line, "name"), Field(line, "idle")));
+            var client = InfoText.ParseClient(line.ToString());
+            clients.Add(new(client.Text("id"), client.Text("addr"), client.Text("name"), client.Text("idle")));
         }
         return clients.ToImmutable();
-    }
-
-    private static string Field(ReadOnlySpan<char> line, string name)
-    {
-        foreach (var part in line.Split(' '))
-        {
-            var field = line[part];
-            var isMatch = field.Length > name.Length && field[name.Length] == '=' && field.StartsWith(name);
-            if (isMatch)
-                return field[(name.Length + 1)..].ToString();
-        }
-        return "";
     }
 }

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
@@ -28,26 +29,20 @@ internal static class RingClients
     /// <summary>Closes connections over which servers copied keys for an earlier run.</summary>
     public static Task EndCopiesAsync(
         INodes nodes, Member member, string ownName, CancellationToken cancellationToken) =>
-        EndAsync(nodes, member, ownName, line => s_migrateCommands.Contains(Field(line, "cmd")), cancellationToken);
+        EndAsync(nodes, member, ownName, client => s_migrateCommands.Contains(client.Text("cmd")), cancellationToken);
 
-    private static async Task EndAsync(INodes nodes, Member member, string ownName, Func<string, bool> shouldClose,
+    private static async Task EndAsync(INodes nodes, Member member, string ownName, Func<InfoText, bool> shouldClose,
         CancellationToken cancellationToken)
     {
         for (var round = 0; round < Rounds; round++)
         {
             var replies = await nodes.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
             var kills = replies[0].Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Where(line => Field(line, "name") != ownName && shouldClose(line))
-                .Select(line => RingCommands.Kill(Field(line, "id"))).ToList();
+                .Select(InfoText.ParseClient)
+                .Where(client => client.Text("name") != ownName && shouldClose(client))
+                .Select(client => RingCommands.Kill(client.Text("id"))).ToList();
             // An error means that the connection is already closed, which is fine.
             await nodes.SendAsync(member, [.. kills, RingCommands.Ping], default, cancellationToken);
         }
-    }
-
-    private static string Field(string line, string name)
-    {
-        var prefix = $"{name}=";
-        var field = line.Split(' ').FirstOrDefault(part => part.StartsWith(prefix, StringComparison.Ordinal));
-        return field?[prefix.Length..].TrimEnd('\r') ?? "";
     }
 }

@@ -201,7 +201,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
         if (master.Node is not { } node || keys == 0)
             return 0;
         var slots = Math.Min(node.Slots.Count, files.Sum(SlotsOf));
-        return ClusterOverhead.Estimate(ServerVersion.Parse(ServerVersion.TextOf(master.Info)), slots, keys);
+        return ClusterOverhead.Estimate(ServerVersion.Of(master.Info), slots, keys);
     }
 
     /// <summary>All shards together. Null if only the Job can measure the keys, or if there is no limit.</summary>

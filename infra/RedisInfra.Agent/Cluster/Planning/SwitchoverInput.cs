@@ -9,8 +9,10 @@ namespace RedisInfra.Agent.Cluster.Planning;
 /// <param name="Waited">The time since the switchover began.</param>
 public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyList<string> Replicas, TimeSpan Waited)
 {
-    /// <summary>Whether an update or a command has asked for the switchover.</summary>
-    public bool IsRequested { get; init; }
+    /// <summary>Why the switchover was requested, as a clause that follows "because"; null if it wasn't.</summary>
+    public string? RequestCause { get; init; }
+
+    public bool IsRequested => RequestCause is not null;
 
     /// <summary>The node ID of the only replica that may be promoted; null for any replica.</summary>
     public string? WantedReplica { get; init; }

@@ -110,7 +110,7 @@ public static class SwitchoverPlanner
         var (reason, cause) = input switch
         {
             { IsLeaving: true } => ("the master's pod stops", PromotionCauses.PodStops),
-            { IsRequested: true } => ("a switchover was requested", PromotionCauses.Requested),
+            { RequestCause: { } requested } => ("a switchover was requested", requested),
             _ => ("the master can't write its files", PromotionCauses.DiskError),
         };
         return new(NodeStep.SwitchOver, $"{reason}, so the replica at {replica} is promoted", replica)

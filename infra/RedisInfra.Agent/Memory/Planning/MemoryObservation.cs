@@ -46,7 +46,7 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     internal long AofBuffer => Info.Number("mem_aof_buffer");
 
     /// <inheritdoc cref="ServerVersion.HangsPausedPipelines"/>
-    internal bool DoesPauseHangPipelines => ServerVersion.Parse(ServerVersion.TextOf(Info)).HangsPausedPipelines;
+    internal bool DoesPauseHangPipelines => ServerVersion.Of(Info).HangsPausedPipelines;
 
     /// <summary>Whether writes are paused. Only Valkey reports that.</summary>
     internal bool IsPaused => Info.Text("paused_actions") is not ("" or "none");

@@ -66,7 +66,7 @@ public sealed class SwitchoverPlannerTests
     public void Next_OnRequest_WaitsForTheBusLinkOfTheReplica()
     {
         var master = s_master.Nodes!.Self!;
-        var input = new SwitchoverInput(master, IsLeaving: false, [First], TimeSpan.Zero) { IsRequested = true };
+        var input = new SwitchoverInput(master, IsLeaving: false, [First], TimeSpan.Zero) { RequestCause = "a test" };
         var replica = s_replica with { Nodes = new([s_replica.Nodes!.Self!, master with { IsConnected = false }]) };
         var answers = new Dictionary<string, NodeReport> { [First] = replica };
 
@@ -80,7 +80,7 @@ public sealed class SwitchoverPlannerTests
     {
         var input = new SwitchoverInput(s_master.Nodes!.Self!, IsLeaving: false, [First], TimeSpan.Zero)
         {
-            IsRequested = true,
+            RequestCause = "a test",
         };
         var replica = s_replica with { Declines = true, IsLeaving = isReplicaLeaving };
         var answers = new Dictionary<string, NodeReport> { [First] = replica };
