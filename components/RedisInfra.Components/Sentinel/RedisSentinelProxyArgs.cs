@@ -16,12 +16,8 @@ public sealed class RedisSentinelProxyArgs : ResourceArgs
     public Input<string> Image { get; set; } = Images.HaProxy;
 
     /// <summary>Memory and CPU of each proxy.</summary>
-    /// <value>128Mi and 100m unless set.</value>
-    public RedisResourcesArgs Resources { get; set; } = new()
-    {
-        Memory = Quantity.Mebibytes(128),
-        Cpu = Quantity.Millicores(100),
-    };
+    /// <value>128Mi and 250m unless set. All proxies together need up to twice the CPU of the master.</value>
+    public RedisResourcesArgs Resources { get; set; } = new() { Memory = Quantity.Mebibytes(128) };
 
     /// <summary>The Service for writes, and for reads that need the latest data. It leads to the master.</summary>
     /// <value>ClusterIP unless set.</value>

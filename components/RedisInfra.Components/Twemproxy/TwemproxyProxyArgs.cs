@@ -22,8 +22,12 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     public Input<string>? Image { get; set; }
 
     /// <summary>Memory and CPU of each proxy.</summary>
-    /// <value>256Mi and 250m unless set. Each client connection needs some buffers of <see cref="MbufBytes"/>.</value>
-    public RedisResourcesArgs Resources { get; set; } = new() { Memory = Quantity.Mebibytes(256) };
+    /// <value>256Mi and 500m unless set. Each client connection needs some buffers of <see cref="MbufBytes"/>.</value>
+    public RedisResourcesArgs Resources { get; set; } = new()
+    {
+        Memory = Quantity.Mebibytes(256),
+        Cpu = Quantity.Millicores(500),
+    };
 
     /// <summary>
     /// The size of nutcracker's buffers (-m). Smaller buffers allow more clients with the same memory.

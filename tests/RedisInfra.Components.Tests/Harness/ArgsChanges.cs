@@ -11,7 +11,7 @@ internal static class ArgsChanges
     private static readonly Dictionary<string, Action<RedisResourcesArgs>> s_resources = new()
     {
         ["Memory"] = resources => resources.Memory = Quantity.Gibibytes(2),
-        ["Cpu"] = resources => resources.Cpu = Quantity.Millicores(500),
+        ["Cpu"] = resources => resources.Cpu = Quantity.Millicores(700),
         ["CpuLimit"] = resources => resources.CpuLimit = Quantity.Parse("2"),
     };
 
