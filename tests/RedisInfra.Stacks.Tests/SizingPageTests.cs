@@ -15,7 +15,7 @@ namespace RedisInfra.Stacks.Tests;
 public sealed partial class SizingPageTests
 {
     /// <summary>The room that each shard of the example needs.</summary>
-    private const long NeededBytes = 2560L << 20;
+    private const long NeededBytes = 1792L << 20;
 
     /// <summary>The size of each PVC in the example.</summary>
     private const long VolumeGibibytes = 16;

@@ -25,8 +25,11 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// <value>512Mi and 250m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } = new();
 
-    /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
-    /// <value>Percent, 10 to 90; the share in the memory budget unless set, 65 for 512Mi and 75 for 4Gi.</value>
+    /// <summary>
+    /// The percentage of the memory limit that data can use (maxmemory). With a higher share, a full server sustains
+    /// fewer writes during a save.
+    /// </summary>
+    /// <value>Percent, 10 to 90; 45 unless set, or less below 384Mi, or with neither an AOF nor a replica.</value>
     [OnChange(ChangeKind.Live | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 

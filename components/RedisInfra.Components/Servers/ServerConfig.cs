@@ -25,14 +25,13 @@ internal sealed record ServerConfigValues(
     {
         get
         {
-            var budget = MemoryGuard
-                ? MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent, SurvivesKill && !IsBehindTwemproxy)
-                : MemoryBudget.Unguarded(Memory.Bytes, MaxMemoryPercent);
+            var reliesOnGuard = Guard == GuardMode.On && SurvivesKill;
+            var budget = MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent, reliesOnGuard);
             return IsBehindTwemproxy ? budget.BehindTwemproxy() : budget;
         }
     }
 
-    public DeclaredMemory Declared => new(Memory.Bytes, Guard, MemoryBudget.Unguarded(Memory.Bytes).Data);
+    public DeclaredMemory Declared => new(Memory.Bytes, Guard, MemoryBudget.SafeData(Memory.Bytes));
 
     /// <summary>The values for the redis.conf of pods. A declared percentage is a live setting.</summary>
     public ServerConfigValues WithDefaultShare => this with { MaxMemoryPercent = null };

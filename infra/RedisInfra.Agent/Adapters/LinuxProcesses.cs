@@ -37,7 +37,7 @@ internal sealed class LinuxProcesses : IProcesses
         {
             if (Find(process.Id) != process)
                 return null;
-            return ListOpenFiles(process.Id).Any(file => file.Target.EndsWith(extension, StringComparison.Ordinal));
+            return ListOpenFiles(process.Id).Any(file => file.EndsWith(extension, StringComparison.Ordinal));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -99,20 +99,6 @@ internal sealed class LinuxProcesses : IProcesses
         bool IsChild(int other) => ReadStatFields(other).ElementAtOrDefault(ParentField) == $"{id}";
     }
 
-    public void EnlargePipes(int id)
-    {
-        try
-        {
-            var pipes = ListOpenFiles(id).Where(file => file.Target.StartsWith("pipe:", StringComparison.Ordinal));
-            foreach (var pipe in pipes)
-                SystemCalls.TryResizePipe(pipe.Link, bytes: 1 << 20);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            // The process has just ended, or it belongs to another user.
-        }
-    }
-
     public void Signal(int id, ProcessSignal signal) => SystemCalls.Signal(id, (int)signal);
 
     public bool WaitForExit(ServerProcess? process, TimeSpan timeout) =>
@@ -131,8 +117,8 @@ internal sealed class LinuxProcesses : IProcesses
     private static ProcessEntry Describe(int id) =>
         new(id, Read(id, "cmdline").Split('\0', StringSplitOptions.RemoveEmptyEntries));
 
-    private static IEnumerable<(string Link, string Target)> ListOpenFiles(int id) => Directory
-        .EnumerateFileSystemEntries($"/proc/{id}/fd").Select(link => (link, new FileInfo(link).LinkTarget ?? ""));
+    private static IEnumerable<string> ListOpenFiles(int id) => Directory
+        .EnumerateFileSystemEntries($"/proc/{id}/fd").Select(link => new FileInfo(link).LinkTarget ?? "");
 
     private static IEnumerable<int> ListIds()
     {

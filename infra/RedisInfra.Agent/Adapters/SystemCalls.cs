@@ -10,8 +10,6 @@ internal static class SystemCalls
 {
     private const int OwnerOnly = 0x180;
     private const int WriteWithoutBlocking = 0x801;
-    private const int ReadWithoutBlocking = 0x800;
-    private const int SetPipeSize = 1031;
 
     public static uint UserId => getuid();
 
@@ -30,16 +28,6 @@ internal static class SystemCalls
             return new(descriptor, ownsHandle: true);
         ThrowUnless(ErrorNumbers.NoReader, path);
         return null;
-    }
-
-    /// <summary>Sets the capacity of a pipe. Nothing happens if the pipe is gone, or belongs to another user.</summary>
-    public static void TryResizePipe(string path, int bytes)
-    {
-        var descriptor = open(path, ReadWithoutBlocking);
-        if (descriptor < 0)
-            return;
-        using var pipe = new SafeFileHandle(descriptor, ownsHandle: true);
-        _ = fcntl(descriptor, SetPipeSize, bytes);
     }
 
     /// <summary>Sends a signal, unless the process has ended.</summary>
@@ -64,9 +52,6 @@ internal static class SystemCalls
 
     [DllImport("libc", SetLastError = true)]
     private static extern int kill(int process, int signal);
-
-    [DllImport("libc")]
-    private static extern int fcntl(int descriptor, int command, int argument);
 
     [DllImport("libc")]
     private static extern uint getuid();

@@ -33,7 +33,6 @@ internal sealed class MemoryGuard
     private readonly LocalServer _server;
     private readonly MemoryReader _reader;
     private readonly WriteThrottle _throttle;
-    private readonly ServerStall _stall;
     private readonly Pause _pause;
     private readonly Func<TimeSpan, Task> _askMaster;
     private readonly long _startedAt;
@@ -57,7 +56,6 @@ internal sealed class MemoryGuard
         _server = new LocalServer(files);
         _reader = new MemoryReader(files, _server);
         _throttle = new WriteThrottle(_pod.Time, new LocalServer(files));
-        _stall = new ServerStall(files);
         _pause = new Pause(_pod.Time);
         _startedAt = _pod.Time.GetTimestamp();
     }
@@ -191,7 +189,7 @@ internal sealed class MemoryGuard
             _pod.Processes.Signal(child, ProcessSignal.EndChild);
         if (plan.SuspendsLoading)
             await SuspendAsync(process, server);
-        var previousRequest = SlowWriters(plan, server, process);
+        var previousRequest = SlowWriters(plan, server);
         Record(plan, server);
         await previousRequest;
 
@@ -208,24 +206,13 @@ internal sealed class MemoryGuard
     }
 
     /// <returns>An earlier request to the server that has ended, and that may have failed.</returns>
-    private Task SlowWriters(GuardPlan plan, MemoryObservation server, ServerProcess process)
+    private Task SlowWriters(GuardPlan plan, MemoryObservation server)
     {
-        if (!server.IsMaster)
-        {
-            if (plan.Slows is { } slowdown)
-                AskMaster(slowdown.Wait);
-            return Task.CompletedTask;
-        }
-
-        if (plan.Slows?.Stall is not { } stall)
+        if (server.IsMaster)
             return _throttle.Continue(plan.Slows?.Wait);
-
-        // In each round of its event loop, the server forwards only what fits into the pipe from its child.
-        var isNewStall = _state.Plan is not { Slows.Stall: not null } || _state.Plan.State.Child != server.Child;
-        var previousRequest = _stall.Continue(stall);
-        if (isNewStall && server.Child is not null)
-            _pod.Processes.EnlargePipes(process.Id);
-        return previousRequest;
+        if (plan.Slows is { } slowdown)
+            AskMaster(slowdown.Wait);
+        return Task.CompletedTask;
     }
 
     private async Task SuspendAsync(ServerProcess process, MemoryObservation server)

@@ -108,7 +108,7 @@ public static class DataRules
     {
         var summary = answer.Summary;
         var peakDoesNotFit =
-            declared.Limit < answer.Server.Limit && summary.PeakBytes > MemoryBudget.Unguarded(declared.Limit).Data;
+            declared.Limit < answer.Server.Limit && summary.PeakBytes > MemoryBudget.SafeData(declared.Limit);
         var losesDatabases = declared.Databases < summary.Databases;
         var losesModules = declared.Modules is { } kept && summary.Modules.Except(kept).Any();
         return peakDoesNotFit || losesDatabases || losesModules || MayLackCommands(declared.Version, summary.Version);

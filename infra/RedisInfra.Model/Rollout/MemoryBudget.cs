@@ -29,31 +29,15 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// <summary>The largest key that a server with a maxmemory of up to 432 MiB may move.</summary>
     private const long LargestKeyOfSmallServers = 36 << 20;
 
-    /// <summary>
-    /// The share of data with the memory guard, by the smallest limit that gets it. A smaller server fills its room
-    /// faster than the guard can react, so its budget reserves the worst case.
-    /// </summary>
-    private static readonly (long Limit, int Percent)[] s_guardedShares = [(384 << 20, 50)];
+    /// <summary>The highest share at which <c>redisinfra bench serving</c> slows nobody at its usual rate.</summary>
+    private const int GuardedPercent = 45;
+
+    /// <summary>A smaller server fills its room faster than the guard can react.</summary>
+    private const long SmallestGuardedLimit = 384 << 20;
 
     /// <summary>proto-max-bulk-len. SETBIT and SETRANGE make a string of this size from a few bytes.</summary>
     public long LargestString { get; private init; }
 
-    /// <summary>The budget of a server without the memory guard. By default, it reserves the worst case.</summary>
-    /// <param name="limit">The memory limit of the container.</param>
-    /// <param name="percent">
-    /// The percentage of the limit that is used for data; null unless the user has set it.
-    /// </param>
-    public static MemoryBudget Unguarded(long limit, int? percent = null)
-    {
-        var buffers = limit / 10;
-        var data = percent is { } share
-            ? PercentOf(limit, share)
-            : (long)((Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
-        // A key that moves passes through the buffer of a client.
-        return new(data, Math.Max(buffers, data / 4), buffers) { LargestString = Math.Min(data, MaxString) };
-    }
-
-    /// <summary>The budget of a server that has the memory guard.</summary>
     /// <param name="limit">The memory limit of the container.</param>
     /// <param name="percent">
     /// The percentage of the limit that is used for data; null unless the user has set it.
@@ -61,21 +45,24 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// <param name="reliesOnGuard">Whether the default share may leave less room than the worst case needs.</param>
     public static MemoryBudget Create(long limit, int? percent = null, bool reliesOnGuard = true)
     {
-        if (GuardedPercent(limit) is not { } usualPercent || (percent is null && !reliesOnGuard))
-            return Unguarded(limit, percent);
+        var usualData = PercentOf(limit, GuardedPercent);
+        var defaultData = reliesOnGuard && IsLargeEnoughForGuard(limit) ? usualData : SafeData(limit);
+        var data = percent is { } share ? PercentOf(limit, share) : defaultData;
 
-        // Clients, replicas and copied pages each get a third of the room that the usual share of data leaves.
-        var room = limit - Reserve - PercentOf(limit, usualPercent);
-        var buffers = Math.Min(limit / 10, room / 3);
-        var data = PercentOf(limit, percent ?? usualPercent);
-        return new(data, Math.Max(buffers, LargestKey(data) * 5 / 4), buffers)
+        // A key that moves passes through the buffer of a client.
+        var clients = Math.Max(Buffers(limit), LargestKey(data) * 5 / 4);
+        return new(data, clients, Replication: Buffers(limit))
         {
-            LargestString = Math.Min(Math.Min(data, room), MaxString),
+            LargestString = Math.Min(Math.Min(data, usualData), MaxString),
         };
     }
 
+    /// <summary>The largest maxmemory that leaves room for the worst case, and so needs no memory guard.</summary>
+    public static long SafeData(long limit) =>
+        (long)((Int128)(limit - Reserve - (2 * Buffers(limit))) * 100 / PeakPercent);
+
     /// <summary>Whether the default share of a server with this limit may rely on the guard.</summary>
-    public static bool IsLargeEnoughForGuard(long limit) => GuardedPercent(limit) is not null;
+    public static bool IsLargeEnoughForGuard(long limit) => limit >= SmallestGuardedLimit;
 
     /// <summary>
     /// The budget for a shard of twemproxy. One connection carries the replies for all clients of a proxy, and closing
@@ -105,8 +92,7 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
         ? Math.Clamp(LargestKeyOfSmallServers, maxMemory / 12, maxMemory / 5)
         : long.MaxValue;
 
-    private static int? GuardedPercent(long limit) =>
-        s_guardedShares.Where(share => limit >= share.Limit).Max(share => (int?)share.Percent);
+    private static long Buffers(long limit) => limit / 10;
 
     private static long PercentOf(long bytes, int percent) => (long)((Int128)bytes * percent / 100);
 }

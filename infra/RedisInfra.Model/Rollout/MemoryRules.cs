@@ -77,8 +77,8 @@ internal static class MemoryRules
         var remedy = "Declare more memory or a higher maxMemoryPercent, or store less data first.";
         if (ForgoesGuardedShare(declared))
         {
-            remedy += " The default maxmemory is this low because these servers have no memory guard: memoryGuard is "
-                + "false, or they have neither an AOF nor a replica.";
+            remedy += " The default maxmemory is this low because these servers don't rely on the memory guard: see "
+                + "docs/explanation/memory.md#shares.";
         }
 
         if (full.Any(load => EvictableKeys(declared, load) < ExcessKeys(load, room)))
@@ -98,7 +98,7 @@ internal static class MemoryRules
 
     /// <summary>Whether the servers have the default maxmemory, and would get more with the memory guard.</summary>
     private static bool ForgoesGuardedShare(DeclaredServers declared) =>
-        declared.MaxMemory == MemoryBudget.Unguarded(declared.Limit).Data
+        declared.MaxMemory == MemoryBudget.SafeData(declared.Limit)
         && declared.MaxMemory < MemoryBudget.Create(declared.Limit).Data;
 
     /// <summary>A server that is already full may restart, as long as it doesn't get less memory for data.</summary>

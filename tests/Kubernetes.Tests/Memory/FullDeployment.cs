@@ -116,7 +116,9 @@ internal sealed class FullDeployment(CliProject project, string name, StressedSe
     private async Task BackUpAsync()
     {
         var job = $"{name}-{Guid.NewGuid():N}"[..20];
-        await project.KubectlAsync("create", "job", job, $"--from=cronjob/{name}-backup");
+        var schedule = (await project.KubectlAsync("get", "cronjob", "-o", "jsonpath={.items[*].metadata.name}"))
+            .Split(' ').Single(found => found.StartsWith(name, StringComparison.Ordinal) && found.EndsWith("-backup"));
+        await project.KubectlAsync("create", "job", job, $"--from=cronjob/{schedule}");
         await Poll.UntilAsync(
             async () => (await project.GetAsync("Job", job, "batch/v1"))!["status"]!["succeeded"] is not null,
             StressedServer.Patience, () => "the backup ends");

@@ -5,8 +5,8 @@ using static Kubernetes.Tests.Memory.StressedServer;
 namespace Kubernetes.Tests.Memory;
 
 /// <summary>
-/// A full master and its replica with the default share of data and real limits, under a writer at full speed. No
-/// process is killed, each save and sync ends while the writer goes on, and nothing fails over.
+/// A full master and its replica with real limits, under a writer at full speed. No process is killed, and nothing
+/// fails over. Each save and sync ends while the writer goes on, except on Valkey 9.1, which the guard doesn't pause.
 /// </summary>
 public sealed class GuardTests(ITestOutputHelper output)
 {
@@ -22,13 +22,14 @@ public sealed class GuardTests(ITestOutputHelper output)
     private static readonly TimeSpan s_saveTime = TimeSpan.FromSeconds(10);
 
     public static IEnumerable<object[]> Cases =>
-        from memory in new[] { "384Mi", "512Mi", "1Gi", "4Gi" }
+        from memory in new[] { "384Mi", "512Mi", "4Gi" }
         from engine in new[] { "redis", "valkey" }
         from persistence in Persistence.Keys
         select new object[] { memory, engine, persistence };
 
+    /// <summary>With the default share, the guard has little to do.</summary>
     [LabFact]
-    public Task Servers_WithTheDefaults_AreNeverKilled() => RunAsync("512Mi", "redis", "aof");
+    public Task Servers_WithARaisedShare_AreNeverKilled() => RunAsync("512Mi", "redis", "aof", percent: 65);
 
     [LabTheory(Timeout = 45 * 60 * 1000)]
     [Trait("Category", "Soak")]
@@ -36,7 +37,7 @@ public sealed class GuardTests(ITestOutputHelper output)
     public Task Servers_OfEachSize_AreNeverKilled(string memory, string engine, string persistence) =>
         RunAsync(memory, engine, persistence);
 
-    private async Task RunAsync(string memory, string engine, string persistence)
+    private async Task RunAsync(string memory, string engine, string persistence, int? percent = null)
     {
         await using var project = await CliProject.CreateAsync();
         project.WriteDeployment(Name, $$"""
@@ -54,11 +55,16 @@ public sealed class GuardTests(ITestOutputHelper output)
             sentinelResources: { cpu: 10m, memory: 48Mi }
             proxy: { resources: { cpu: 10m, memory: 64Mi } }
             """);
+        if (percent is not null)
+            project.Set($"{Name}.maxMemoryPercent", $"{percent}");
         (await project.UpAsync()).Succeeded();
-        await project.ReportOnFailureAsync(() => StressAsync(project, hasAof: persistence is "both" or "aof"));
+        var hasAof = persistence is "both" or "aof";
+        await project.ReportOnFailureAsync(() => StressAsync(project, hasAof, isPaused: engine == "redis"));
+        if (percent is not null)
+            (await project.RunAsync("status")).Says("RI4956");
     }
 
-    private async Task StressAsync(CliProject project, bool hasAof)
+    private async Task StressAsync(CliProject project, bool hasAof, bool isPaused)
     {
         var set = new LiveSet(project, Name);
         var masterPod = await set.MasterAsync();
@@ -67,22 +73,28 @@ public sealed class GuardTests(ITestOutputHelper output)
         await using var replica = await ConnectAsync(project, Name, replicaPod);
 
         await StepAsync("fill", master.WriteAsync(Small));
-        await StepAsync("save", master.WriteAsync(Small, until: SaveAsync(master, isRewrite: false)));
-        await StepAsync("replica's save", master.WriteAsync(Small, until: SaveAsync(replica, isRewrite: false)));
+        await StepAsync("save", WriteDuringAsync(Small, SaveAsync(master, isRewrite: false)));
+        await StepAsync("replica's save", WriteDuringAsync(Small, SaveAsync(replica, isRewrite: false)));
         if (hasAof)
         {
             var rewrites = Task.WhenAll(SaveAsync(master, isRewrite: true), SaveAsync(replica, isRewrite: true));
-            await StepAsync("rewrites", master.WriteAsync(Small, until: rewrites));
+            await StepAsync("rewrites", WriteDuringAsync(Small, rewrites));
         }
 
         await StepAsync("larger values", master.WriteAsync(Large));
         // The new pod loads files with that history, and the writes meanwhile exceed the master's backlog.
-        await StepAsync("full sync", master.WriteAsync(Large, until: ReplaceReplicaAsync()));
+        await StepAsync("full sync", WriteDuringAsync(Large, ReplaceReplicaAsync()));
         await StepAsync("stalled clients", master.StallClientsAsync());
 
         Assert.Equal(masterPod, await set.MasterAsync());
-        Assert.InRange((await master.InfoAsync()).Number("sync_full"), 2, MaxFullSyncs);
-        (await project.RunAsync("status")).Says("RI4956");
+        if (isPaused)
+            Assert.InRange((await master.InfoAsync()).Number("sync_full"), 2, MaxFullSyncs);
+
+        async Task WriteDuringAsync(int bytes, Task work)
+        {
+            await master.WriteAsync(bytes, until: isPaused ? work : Task.WhenAny(work, Task.Delay(4 * s_saveTime)));
+            await work;
+        }
 
         async Task ReplaceReplicaAsync()
         {

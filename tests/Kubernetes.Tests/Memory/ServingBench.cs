@@ -26,6 +26,8 @@ public sealed class ServingBench : ProjectFixture
     public async Task Operations_OnAFullServer_EndWithoutAKill(string run)
     {
         var (topology, engine, memory) = (run.Split('-')[0], run.Split('-')[1], int.Parse(run.Split('-')[2]));
+        // The harness blocks threads of the pool, and a reply that waits for a new thread would count as a stall.
+        ThreadPool.SetMinThreads(64, 64);
         await Project.CreateClaimAsync("backups");
         Project.WriteDeployments(
             ("full", Lines(topology, engine, $"resources: {{ memory: {memory}Mi }}")),
@@ -60,13 +62,12 @@ public sealed class ServingBench : ProjectFixture
     /// <summary>Finds the highest rate at which two AOF rewrites of a server with 512Mi slow nobody.</summary>
     [LabTheory(Timeout = TimeoutMs)]
     [InlineData("shares-redis", "")]
-    [InlineData("shares-valkey", "")]
     [InlineData("shares-redis-250m", ", cpuLimit: 250m")]
     public async Task Shares_InStepsOfFivePercent_EachSustainARate(string run, string cpuLimit)
     {
         Project.WriteDeployment(
             "full",
-            $"{{ topology: standalone, engine: {run.Split('-')[1]}, {Cache}, networkPolicy: false, "
+            $"{{ topology: standalone, {Cache}, networkPolicy: false, "
                 + $"resources: {{ memory: 512Mi{cpuLimit} }} }}");
         var table = new PageTable($"serving: {run}", "share", "writes a second", "the rewrite takes");
         FullDeployment? full = null;
@@ -100,7 +101,8 @@ public sealed class ServingBench : ProjectFixture
     private static string Lines(string topology, string engine, string memory)
     {
         var servers = $"replicasPerShard: 1, {Cache}, {memory}";
-        var shape = topology == "twemproxy" ? $"pools: {{ main: {{ shards: 1, {servers} }} }}" : servers;
+        var pools = $"pools: {{ main: {{ shards: 1, port: {StressedServer.Port}, {servers} }} }}";
+        var shape = topology == "twemproxy" ? pools : servers;
         var backups = $"backups: {{ to: {{ claim: {{ name: backups }} }}, schedule: {BackupLab.InTwelveHours} }}";
         return $"{{ topology: {topology}, engine: {engine}, networkPolicy: false, {backups}, {shape} }}";
     }

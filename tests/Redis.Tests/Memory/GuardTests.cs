@@ -57,20 +57,6 @@ public sealed class GuardTests : IAsyncLifetime
         Assert.InRange(TimeProvider.System.GetElapsedTime(pausedAt).TotalSeconds, 5.9, double.MaxValue);
     }
 
-    /// <summary>Each batch of the writer is a pipeline of 200 kB, which a pause would leave hanging.</summary>
-    [NewerServersTheory(Valkey)]
-    [InlineData(Valkey)]
-    public async Task Writer_WhosePipelinesAPauseWouldHang_IsSlowedWithoutAPause(string version)
-    {
-        var server = await FillAsync(version);
-        await server.StartEndlessAsync("BGSAVE");
-
-        await server.WriteAsync(until: () => _pod.Log.Contains(Slowed));
-
-        await server.UntilInfoAsync(info => info.SuccessfulCalls("eval_ro") > 0);
-        Assert.Equal(0, (await server.InfoAsync()).Calls("client|pause"));
-    }
-
     /// <summary>The lab tests show that stalled subscribers are then disconnected.</summary>
     [NewerServersTheory(Valkey)]
     [InlineData(Valkey)]

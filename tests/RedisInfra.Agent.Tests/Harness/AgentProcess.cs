@@ -67,8 +67,6 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public ProcessEntry? FindChild(int id) => throw new NotSupportedException();
 
-    public void EnlargePipes(int id) => throw new NotSupportedException();
-
     public void Signal(int id, ProcessSignal signal) => throw new NotSupportedException();
 
     public ProcessEnd? ReadEnd(int id) => null;

@@ -118,8 +118,6 @@ internal sealed class DamagedPod : World, IProcesses, INetwork, IDecisionLog, ID
 
     ProcessEntry? IProcesses.FindChild(int id) => throw new NotSupportedException();
 
-    void IProcesses.EnlargePipes(int id) => throw new NotSupportedException();
-
     void IProcesses.Signal(int id, ProcessSignal signal) => throw new NotSupportedException();
 
     bool IProcesses.WaitForExit(ServerProcess? process, TimeSpan timeout) => throw new NotSupportedException();

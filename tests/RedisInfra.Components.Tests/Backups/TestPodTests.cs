@@ -29,7 +29,7 @@ public sealed class TestPodTests
         Assert.DoesNotContain("min-replicas-to-write", config.Keys);
         Assert.DoesNotContain("cache-access", $"{pod}");
         Assert.Equal(
-            ["server 529Mi 529Mi", "test-server 512Mi 512Mi"],
+            ["server 396Mi 396Mi", "test-server 396Mi 512Mi"],
             from container in pod["initContainers"]!.AsArray().Skip(1)
             let resources = container!["resources"]!
             select $"{container["name"]} {resources["requests"]!["memory"]} {resources["limits"]!["memory"]}");

@@ -145,6 +145,6 @@ public sealed partial class FootprintTests
     private static JsonObject SpecOf(MockResourceArgs request) =>
         JsonSerializer.SerializeToNode(request.Inputs["spec"])!.AsObject();
 
-    [GeneratedRegex(@"(?<=\\nmaxmemory )\d+")]
+    [GeneratedRegex(@"(?<=(\\n|;)maxmemory )\d+")]
     private static partial Regex MaxMemory();
 }

@@ -3,8 +3,8 @@ namespace RedisInfra.Components.Tests.Servers;
 public sealed class SmallVolumeTests
 {
     [Theory]
-    [InlineData(2, false)]
-    [InlineData(4, true)]
+    [InlineData(4, false)]
+    [InlineData(8, true)]
     public async Task Warn_DefaultPvc_DependsOnTheMemory(int gibibytes, bool warns) =>
         Assert.Equal(warns, await WarnsAsync(new RedisStorage.Claims(), gibibytes));
 
@@ -16,7 +16,7 @@ public sealed class SmallVolumeTests
         Assert.False(await WarnsAsync(new RedisStorage.Nfs { Server = "nfs", Path = "/export" }));
     }
 
-    private static async Task<bool> WarnsAsync(RedisStorage storage, int gibibytes = 4)
+    private static async Task<bool> WarnsAsync(RedisStorage storage, int gibibytes = 8)
     {
         var args = new RedisClusterArgs
         {

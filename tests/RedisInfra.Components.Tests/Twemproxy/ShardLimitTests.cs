@@ -5,7 +5,7 @@ public sealed class ShardLimitTests
     [Theory]
     [InlineData(0, "cache-main-config", 256, 53_687_090)]
     [InlineData(1, "cache-main-0-config", 256, 53_687_090)]
-    [InlineData(0, "cache-main-config", 4096, 413_837_994)]
+    [InlineData(0, "cache-main-config", 4096, 496_605_593)]
     public async Task Shard_WithOrWithoutReplicas_HasLargerBuffersForProxies(
         int replicas, string secret, int mebibytes, long bytes)
     {

@@ -44,12 +44,12 @@ public sealed class DataRulesTests
     [InlineData(30, false)]
     public void FindRisks_DefaultShareWithoutTheGuard_NamesThatCause(int? percent, bool namesGuard)
     {
-        var declared = s_same with { Limit = 512 * Mi, MaxMemory = MemoryBudget.Unguarded(512 * Mi, percent).Data };
+        var declared = s_same with { Limit = 512 * Mi, MaxMemory = MemoryBudget.Create(512 * Mi, percent, false).Data };
         var server = Server(s_holds with { Bytes = 300 * Mi, MaxMemory = 330 * Mi });
 
         var risk = Assert.Single(DataRules.FindRisks("q", declared, [server]));
 
-        Assert.Equal(namesGuard, $"{risk.Finding}".Contains("memoryGuard is false"));
+        Assert.Equal(namesGuard, $"{risk.Finding}".Contains("don't rely on the memory guard"));
     }
 
     [Theory]
@@ -131,7 +131,7 @@ public sealed class DataRulesTests
     [InlineData(4096, "1.5 GiB")]
     public void MemoryBudget_SizesOfTheDocumentation_LeaveRoomForACopyAndForTheLargestKey(long limit, string data)
     {
-        var budget = MemoryBudget.Unguarded(limit * Mi);
+        var budget = MemoryBudget.Create(limit * Mi, reliesOnGuard: false);
 
         Assert.Equal(data, Amounts.Bytes(budget.Data));
         Assert.True((2 * budget.Data) + budget.Clients + budget.Replication + MemoryBudget.Reserve < limit * Mi);
@@ -139,10 +139,9 @@ public sealed class DataRulesTests
     }
 
     [Theory]
-    [InlineData(384, "192.0 MiB")]
-    [InlineData(512, "332.8 MiB")]
-    [InlineData(1024, "716.8 MiB")]
-    [InlineData(4096, "3.0 GiB")]
+    [InlineData(384, "172.8 MiB")]
+    [InlineData(512, "230.4 MiB")]
+    [InlineData(4096, "1.8 GiB")]
     public void MemoryBudget_WithTheGuard_LeavesRoomForBuffersAndForTheLargestKey(long limit, string data)
     {
         var budget = MemoryBudget.Create(limit * Mi);
@@ -157,8 +156,8 @@ public sealed class DataRulesTests
     [Fact]
     public void MemoryBudget_ThatCannotRelyOnTheGuard_ReservesTheWorstCase_UnlessTheShareIsDeclared()
     {
-        Assert.Equal(MemoryBudget.Unguarded(256 * Mi), MemoryBudget.Create(256 * Mi));
-        Assert.Equal(MemoryBudget.Unguarded(512 * Mi), MemoryBudget.Create(512 * Mi, reliesOnGuard: false));
+        Assert.Equal(MemoryBudget.SafeData(256 * Mi), MemoryBudget.Create(256 * Mi).Data);
+        Assert.Equal(MemoryBudget.SafeData(512 * Mi), MemoryBudget.Create(512 * Mi, reliesOnGuard: false).Data);
         Assert.Equal(MemoryBudget.Create(512 * Mi, 60), MemoryBudget.Create(512 * Mi, 60, reliesOnGuard: false));
     }
 

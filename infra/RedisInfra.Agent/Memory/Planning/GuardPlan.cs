@@ -36,12 +36,5 @@ public sealed record GuardPlan(GuardState State)
 
     /// <param name="Wait">Each client gets one turn to write within this time.</param>
     /// <param name="Reason">Why, as a clause.</param>
-    public sealed record Slowdown(TimeSpan Wait, string Reason)
-    {
-        /// <summary>
-        /// Null if writes are paused. Otherwise, the master is kept busy for this time between two rounds of its event
-        /// loop, in each of which it reads about 16 kB from each client. That also slows readers.
-        /// </summary>
-        public TimeSpan? Stall { get; init; }
-    }
+    public sealed record Slowdown(TimeSpan Wait, string Reason);
 }

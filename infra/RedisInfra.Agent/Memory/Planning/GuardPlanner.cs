@@ -1,11 +1,10 @@
-using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Memory;
 
 namespace RedisInfra.Agent.Memory.Planning;
 
 /// <summary>
 /// Decides how the agent keeps a server below its memory limit: it defragments the server, slows writers, and as the
-/// last resort gives up a save. Writers wait twice as long in each further attempt, so every save ends. Pure.
+/// last resort gives up a save. Writers wait twice as long in each further attempt, but never a second. Pure.
 /// </summary>
 public sealed class GuardPlanner(GuardLimits limits)
 {
@@ -18,17 +17,8 @@ public sealed class GuardPlanner(GuardLimits limits)
     /// </summary>
     public static readonly TimeSpan LoadingBreak = TimeSpan.FromSeconds(10);
 
-    /// <summary>The wait of writers at the threshold. It doubles five times until a save is given up.</summary>
+    /// <summary>The wait of writers at the threshold. It doubles until a save is given up.</summary>
     private static readonly TimeSpan s_shortestWait = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>
-    /// A stall must outlast <see cref="BusyInterval"/>, and must not look like a failure to other members.
-    /// </summary>
-    private static readonly TimeSpan s_shortestStall = TimeSpan.FromMilliseconds(32);
-    private static readonly TimeSpan s_longestStall = TimeSpan.FromMilliseconds(400);
-
-    /// <summary>The server itself forwards a transfer from its child, and only 1 MiB between two stalls.</summary>
-    private static readonly TimeSpan s_longestStallOfTransfer = TimeSpan.FromMilliseconds(128);
 
     /// <summary>The time for a replica or a backup to ask again for a transfer that was given up.</summary>
     private static readonly TimeSpan s_transferPatience = TimeSpan.FromSeconds(30);
@@ -36,10 +26,14 @@ public sealed class GuardPlanner(GuardLimits limits)
     /// <summary>A save starts again after this time, unless the server's own rules have started it before.</summary>
     private static readonly TimeSpan s_repeatDelay = TimeSpan.FromSeconds(2);
 
-    private const int Doublings = 5;
+    /// <summary>
+    /// Up to 0.8 s. A longer wait would run into the timeouts of clients, and the writes that queue up on a shared
+    /// connection meanwhile would copy more pages at once than the guard can react to.
+    /// </summary>
+    private const int Doublings = 3;
 
-    /// <summary>After so many attempts, writers get hardly any turn until the save has ended.</summary>
-    private const int MaxAttempts = 10;
+    /// <summary>The fill of the replication buffer above which writers wait for a full sync.</summary>
+    private const double BufferThreshold = 0.5;
 
     /// <summary>About as fast as the kernel copies the pages that one thread changes.</summary>
     private const double FastestBytesPerSecond = 1.5e9;
@@ -104,7 +98,8 @@ public sealed class GuardPlanner(GuardLimits limits)
             ChildWork = hasLostTitle ? state.ChildWork : server.Work,
             GivenUp = StillUnfinished(state, server),
             LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : server.Used,
-            Lag = ReplicaLag.Advance(state.Lag, server),
+            AwaitsReplica = server is { IsMaster: true, ReplicationFill: > BufferThreshold }
+                && (server.IsSyncing || (state.AwaitsReplica && server.AreReplicasAlive)),
         };
     }
 
@@ -174,29 +169,14 @@ public sealed class GuardPlanner(GuardLimits limits)
         if (server.IsMigrating || server.Info.IsLoading || server.MaxWait == TimeSpan.Zero)
             return null;
 
-        GuardPlan.Slowdown?[] needs = [ForMemory(state, server), ForSync(state, server), ForReplica(server)];
-        var longest = needs.MaxBy(need => need?.Wait);
-        var slowdown = longest?.Wait > server.MaxWait ? longest with { Wait = server.MaxWait } : longest;
-        return slowdown is not null && server is { IsMaster: true, DoesPauseHangPipelines: true }
-            ? WithoutPause(slowdown, state, server)
-            : slowdown;
-    }
-
-    private static GuardPlan.Slowdown? WithoutPause(
-        GuardPlan.Slowdown slowdown, GuardState state, MemoryObservation server)
-    {
-        // Clients that hang until their timeout are better than a replica that never gets its data.
-        var isTransfer = server.Child is not null && state.ChildWork == ChildWork.Transfer;
-        var hasFailedTwice = state.GivenUp is { Attempts: >= 2 } || state.Lag is { RepeatedSyncs: >= 2 };
-        if ((isTransfer || server.IsSyncing) && hasFailedTwice)
-            return slowdown;
-
-        // A stall would use up the time of a switchover or a backup, during which nobody writes anyway.
-        if (server.IsPaused)
+        // A client that hangs is only better than a server that is killed.
+        var isLastResort = server.Child is null && server.Used > limits.Threshold;
+        if (server.DoesPauseHangPipelines && !isLastResort)
             return null;
 
-        var longest = isTransfer ? s_longestStallOfTransfer : s_longestStall;
-        return slowdown with { Stall = Durations.Clamp(slowdown.Wait / 4, s_shortestStall, longest) };
+        GuardPlan.Slowdown?[] needs = [ForMemory(state, server), ForSync(state, server), ForReplica(server)];
+        var longest = needs.MaxBy(need => need?.Wait);
+        return longest?.Wait > server.MaxWait ? longest with { Wait = server.MaxWait } : longest;
     }
 
     private GuardPlan.Slowdown? ForMemory(GuardState state, MemoryObservation server)
@@ -230,16 +210,8 @@ public sealed class GuardPlanner(GuardLimits limits)
 
     private static GuardPlan.Slowdown? ForSync(GuardState state, MemoryObservation server)
     {
-        if (state.Lag is not { SyncedAt: not null } lag)
-            return null;
-
-        var fill = Math.Clamp((server.ReplicationFill - ReplicaLag.Threshold) / (1 - ReplicaLag.Threshold), 0, 1);
-        // A sync costs more than a save, so each failure doubles the wait twice.
-        if (server.IsSyncing && lag.RepeatedSyncs > 0)
-            return new(WaitAt(fill, 2 * lag.RepeatedSyncs), "a full sync is repeated, because the replica fell behind");
-
-        var doesWaitingHelp = server.IsSyncing || server.AreReplicasAlive;
-        return fill > 0 && doesWaitingHelp
+        var fill = (server.ReplicationFill - BufferThreshold) / (1 - BufferThreshold);
+        return state.AwaitsReplica
             ? new(WaitAt(fill), "the writes since a full sync fill the replication buffer")
             : null;
     }
@@ -252,5 +224,5 @@ public sealed class GuardPlanner(GuardLimits limits)
     /// <param name="fill">How much of the room is used up: 0 where slowing begins, and 1 where no room is left.</param>
     /// <param name="attempts">How often the wait is doubled because earlier attempts have failed.</param>
     private static TimeSpan WaitAt(double fill, int attempts = 0) =>
-        s_shortestWait * Math.Pow(2, (Doublings * fill) + Math.Min(attempts, MaxAttempts));
+        s_shortestWait * Math.Pow(2, Math.Min((Doublings * fill) + attempts, Doublings));
 }

@@ -12,8 +12,8 @@ public sealed record GuardState
     /// <summary>The work that was given up, and that hasn't been finished since; null if there is none.</summary>
     public Unfinished? GivenUp { get; init; }
 
-    /// <summary>The period in which the replicas of this master fall behind; null while they keep up.</summary>
-    public ReplicaLag? Lag { get; init; }
+    /// <summary>Whether a full sync has filled the replication buffer, and the replica hasn't caught up yet.</summary>
+    public bool AwaitsReplica { get; init; }
 
     /// <summary>The least memory in use since the loading of files has begun, or was last suspended.</summary>
     public long LowestSinceBreak { get; init; }

@@ -48,9 +48,6 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     /// <inheritdoc cref="ServerVersion.HangsPausedPipelines"/>
     internal bool DoesPauseHangPipelines => ServerVersion.Of(Info).HangsPausedPipelines;
 
-    /// <summary>Whether writes are paused. Only Valkey reports that.</summary>
-    internal bool IsPaused => Info.Text("paused_actions") is not ("" or "none");
-
     internal bool IsMigrating => AtomicMigrationInfo.IsActive(Info);
 
     /// <summary>
@@ -59,9 +56,6 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     /// </summary>
     internal bool IsSyncing =>
         Info.Replicas.Any(replica => replica.Text("state") != "online" || replica.Number("offset") == 0);
-
-    /// <summary>The number of full syncs that the server has begun as a master.</summary>
-    internal long FullSyncs => Info.Number("sync_full");
 
     /// <summary>Whether every replica has shown within the last seconds that it is alive.</summary>
     internal bool AreReplicasAlive => Info.Replicas.All(replica => replica.Number("lag") <= 10);

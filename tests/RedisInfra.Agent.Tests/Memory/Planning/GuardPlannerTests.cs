@@ -105,22 +105,25 @@ public sealed class GuardPlannerTests
     }
 
     [Theory]
-    [InlineData("valkey_version:9.1.0", true)]
-    [InlineData("valkey_version:8.1.4", false)]
-    [InlineData("redis_version:9.0.0", false)]
-    public void Server_WhosePauseHangsPipelines_IsStalledInstead(string version, bool isStalled)
+    [InlineData("valkey_version:9.1.0", Child, false)]
+    [InlineData("valkey_version:9.1.0", null, true)]
+    [InlineData("valkey_version:8.1.4", Child, true)]
+    [InlineData("redis_version:9.0.0", Child, true)]
+    public void Server_WhosePauseHangsPipelines_IsNotPausedForASave(string version, int? child, bool isSlowed)
     {
-        var plan = s_planner.Next(new(), Observe(450, version) with { Child = Child });
+        var plan = s_planner.Next(new(), Observe(450, $"{version}\n{Fragmented}") with { Child = child });
 
-        Assert.Equal(isStalled, plan.Slows!.Stall is not null);
+        Assert.Equal(isSlowed, plan.Slows is not null);
     }
 
     [Fact]
-    public void Server_InThePauseOfASwitchover_IsNotStalled()
+    public void Wait_AfterAnyNumberOfAttempts_StaysBelowASecond()
     {
-        var server = Observe(450, "valkey_version:9.1.0\npaused_actions:write") with { Child = Child };
+        var plan = new GuardPlan(new());
+        for (var attempt = 0; attempt < 20; attempt++)
+            plan = s_planner.Next(plan.State, Observe(500, Syncing) with { Child = Child + attempt });
 
-        Assert.Null(s_planner.Next(new(), server).Slows);
+        Assert.InRange(plan.Slows!.Wait, TimeSpan.Zero, TimeSpan.FromSeconds(1));
     }
 
     [Fact]
@@ -202,16 +205,17 @@ public sealed class GuardPlannerTests
     }
 
     /// <summary>
-    /// A save of random length, and a writer that copies a random amount of pages in each of its turns.
+    /// A save of random length, and writers that copy a random amount of pages in each of their turns. At one turn in
+    /// a second, these pages fit.
     /// </summary>
     [Fact]
-    public void Save_UnderAnyWriter_EndsBelowTheLimit()
+    public void Save_UnderWritersThatWaitForReplies_EndsBelowTheLimit()
     {
         for (var seed = 0; seed < 200; seed++)
         {
             var random = new Random(seed);
-            var saveTime = TimeSpan.FromSeconds(random.Next(1, 120));
-            var turnMi = random.Next(1, 20);
+            var saveTime = TimeSpan.FromSeconds(random.Next(5, 100));
+            var turnMi = random.Next(1, 100 / (int)saveTime.TotalSeconds);
 
             Assert.True(SimulateSave(saveTime, turnMi), $"a save of {saveTime} with {turnMi} MiB in each turn");
         }

@@ -54,7 +54,7 @@ spec:
   image: docker.io/library/redis:8.8.2
   isPool: false
   masters: 3
-  maxMemory: 348966092
+  maxMemory: 241591910
   members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
   memoryLimit: 536870912
   modules: []
@@ -252,10 +252,10 @@ files:
     repl-diskless-sync-delay 0
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 348966092
-    maxmemory-clients 51450129
-    client-output-buffer-limit normal 51450129 0 0 replica 51450129 0 0 pubsub 51450129 0 0
-    proto-max-bulk-len 154350388
+    maxmemory 241591910
+    maxmemory-clients 53687091
+    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    proto-max-bulk-len 241591910
     repl-backlog-size 16777216
     # memory-limit 536870912 On 188543951
 

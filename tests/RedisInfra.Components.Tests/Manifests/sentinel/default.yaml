@@ -62,7 +62,7 @@ spec:
   image: docker.io/library/redis:8.8.2
   isPool: false
   masters: 1
-  maxMemory: 348966092
+  maxMemory: 241591910
   members: [cache-0, cache-1, cache-2]
   memoryLimit: 536870912
   modules: []
@@ -116,7 +116,7 @@ spec:
         - {name: live, containerPort: 8404, protocol: TCP}
         - {name: ready, containerPort: 8405, protocol: TCP}
         readinessProbe: {failureThreshold: 40, httpGet: {path: /ready, port: 8405, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 128Mi}, requests: {cpu: 100m, memory: 128Mi}}
+        resources: {limits: {memory: 128Mi}, requests: {cpu: 250m, memory: 128Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         startupProbe: {failureThreshold: 60, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 1, successThreshold: 1, timeoutSeconds: 5}
         volumeMounts: [{name: config, mountPath: /etc/redisinfra, readOnly: true}, {name: run, mountPath: /run/redisinfra}, {name: tmp, mountPath: /tmp}]
@@ -354,10 +354,10 @@ files:
     min-replicas-max-lag 10
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 348966092
-    maxmemory-clients 51450129
-    client-output-buffer-limit normal 51450129 0 0 replica 51450129 0 0 pubsub 51450129 0 0
-    proto-max-bulk-len 154350388
+    maxmemory 241591910
+    maxmemory-clients 53687091
+    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    proto-max-bulk-len 241591910
     repl-backlog-size 16777216
     # memory-limit 536870912 On 188543951
 

@@ -108,7 +108,7 @@ spec:
         lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
         ports: [{name: main, containerPort: 22121, protocol: TCP}, {name: stats, containerPort: 22222, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 256Mi}, requests: {cpu: 250m, memory: 256Mi}}
+        resources: {limits: {memory: 256Mi}, requests: {cpu: 500m, memory: 256Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
