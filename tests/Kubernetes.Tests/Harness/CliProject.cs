@@ -131,12 +131,13 @@ internal sealed partial class CliProject : IAsyncDisposable
         var file = Path.Combine(ExampleFolder(), $"Pulumi.{id}.yaml");
         var text = SizeOfClaims().Replace(File.ReadAllText(file), "size: 100Mi");
         text = OwnNamespace().Replace(text, "");
-        foreach (var (old, other) in changes.Append(("cpu: 50m, memory: 256Mi", "cpu: 20m, memory: 128Mi")))
+        foreach (var (old, other) in changes)
         {
             Assert.Contains(old, text, StringComparison.Ordinal);
             text = text.Replace(old, other, StringComparison.Ordinal);
         }
 
+        text = text.Replace("cpu: 50m, memory: 256Mi", "cpu: 20m, memory: 128Mi", StringComparison.Ordinal);
         Save(text.Replace(
             "config:\n",
             $"config:\n  kubernetes:context: {Lab.Context}\n  kubernetes:namespace: {Namespace}\n",

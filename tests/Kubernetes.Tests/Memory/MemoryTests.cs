@@ -40,6 +40,39 @@ public sealed class MemoryTests
             Assert.Equal($"{keys}", await project.RedisAsync(server.Pod, "DBSIZE"));
     }
 
+    [LabFact]
+    public async Task Cache_OfTheExample_SurvivesValuesThatKeepChangingTheirSize()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteScenario("cheap-cache");
+        Assert.DoesNotContain("warning", (await project.UpAsync()).Succeeded().Output);
+        await using var server = await ConnectAsync(project, "cache", "cache-0");
+
+        foreach (var bytes in (int[])[Small, Large, 400, 13_000, 1500, 100_000, Small, 700, Large])
+            await server.WriteAsync(bytes);
+
+        await server.AssertNeverKilledAsync();
+        (await project.RunAsync("status")).Succeeded();
+    }
+
+    /// <summary>The VerticalPodAutoscaler also resizes pods in this way.</summary>
+    [LabFact]
+    public async Task Limit_ThatSomethingElseHasLowered_IsReported()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteDeployment("full", "{ topology: standalone, resources: { cpu: 10m } }");
+        (await project.UpAsync()).Succeeded();
+
+        const string Lowered = "{ name: redis, resources: { requests: { memory: 256Mi }, limits: { memory: 256Mi } } }";
+        await project.KubectlAsync(
+            "patch", "pod", "full-0", "--subresource=resize", "-p", $"spec: {{ containers: [ {Lowered} ] }}");
+
+        await Poll.UntilAsync(
+            async () => await project.RunAsync("status") is { Exit: 3 } status
+                && status.Output.Contains("limit is 256.0 MiB, but maxmemory is sized for the declared 512.0 MiB"),
+            Poll.Healing, () => "status names both limits");
+    }
+
     /// <summary>First until writes are refused. Then larger values evict the small ones.</summary>
     private static async Task FillAsync(StressedServer server)
     {
