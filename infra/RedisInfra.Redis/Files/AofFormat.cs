@@ -34,16 +34,18 @@ public static class AofFormat
 
             var (length, isTruncated) = ReadCommands(file);
             var isLast = name == parts[^1];
-            var serverRepairsIt = isLast && isTruncated && loadsTruncated;
-            if (length < file.Length && !serverRepairsIt)
+            var mayBeTruncated = isLast && loadsTruncated;
+            if (length == file.Length || (isTruncated && mayBeTruncated))
+                continue;
+
+            var endsInZeros = !isTruncated && SkipZeros(file, file.Position - 1) == file.Length;
+            var endOfGap = endsInZeros && mayBeTruncated ? file.Length : FindEndOfGap(file, length);
+            return new FileCheck(
+                $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
+                isLast ? (name, length) : null)
             {
-                return new FileCheck(
-                    $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
-                    isLast ? (name, length) : null)
-                {
-                    Gap = FindEndOfGap(file, length) is { } end ? (name, length, end) : null,
-                };
-            }
+                Gap = endOfGap is { } end ? (name, length, end) : null,
+            };
         }
 
         return FileCheck.Intact;
@@ -52,13 +54,18 @@ public static class AofFormat
     /// <summary>The end of the zeros at this position; null unless a whole command follows them.</summary>
     private static long? FindEndOfGap(Stream file, long start)
     {
+        var end = SkipZeros(file, start);
+        return end > start && ReadCommands(file).Length > end ? end : null;
+    }
+
+    /// <returns>The new position: the first from <paramref name="start"/> on that has no zero.</returns>
+    private static long SkipZeros(Stream file, long start)
+    {
         file.Position = start;
         var end = start;
         while (file.ReadByte() == 0)
             end++;
-
-        file.Position = end;
-        return end > start && ReadCommands(file).Length > end ? end : null;
+        return file.Position = end;
     }
 
     /// <returns>
@@ -109,7 +116,6 @@ public static class AofFormat
             {
                 file.Position += bytes;
             }
-
 
             if (Next(file) != '\r' || Next(file) != '\n')
                 throw new FormatException();

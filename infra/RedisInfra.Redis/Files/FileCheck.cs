@@ -11,6 +11,7 @@ public sealed record FileCheck(string? Damage, (string File, long Length)? Trunc
     /// <summary>
     /// The zeros between two commands of an AOF that cause the damage; null for other damage. When its disk is full,
     /// Redis truncates a partly written command, but later writes the whole command at the old position in the file.
+    /// After a power failure, a file system can leave zeros at the end, where an incomplete command belongs to the gap.
     /// </summary>
     public (string File, long Start, long End)? Gap { get; init; }
 }

@@ -14,13 +14,13 @@ public sealed class DamageTests : AgentTest
     private string Commands => $"{Pod.Store}/appendonlydir/appendonly.aof.1.incr.aof";
 
     [Fact]
-    public async Task ZerosThatAFullDiskHasLeftInTheAof_AreRemoved_AndNoKeyIsLost()
+    public async Task ZerosThatAFullDiskOrAPowerFailureHasLeftInTheAof_AreRemoved_AndNoKeyIsLost()
     {
         await FillAsync(new());
         var intact = File.ReadAllText(Commands);
         var zeros = new string('\0', 2771);
         var twice = intact.Insert(intact.LastIndexOf('*'), zeros).Insert(intact.IndexOf('*', intact.Length / 2), zeros);
-        File.WriteAllText(Commands, twice);
+        File.WriteAllText(Commands, twice + zeros);
 
         await FailToLoadAsync(new());
 

@@ -23,6 +23,21 @@ public sealed class AofFormatTests
         Assert.Equal(cut, Check(Set, good + rest, loadsTruncated: false).Truncation);
     }
 
+    [Theory]
+    [InlineData("\0\0", true)]
+    [InlineData("*3|$3|SET|$1|k|$2|v\0\0\0\0", true)]
+    [InlineData($"{Multi}{Set}\0", true)]
+    [InlineData("\0\0x", false)]
+    [InlineData("?\0\0", false)]
+    public void Check_ZerosAtTheVeryEnd_CountAsATruncatedFile(string rest, bool isRemoved)
+    {
+        (string, long, long)? gap = ("2", Bytes(Set).Length, Bytes(Set + rest).Length);
+
+        Assert.Equal(isRemoved ? gap : null, Check(Set, Set + rest).Gap);
+        Assert.Null(Check(Set, Set + rest, loadsTruncated: false).Gap);
+        Assert.Null(Check(Set + rest, Set).Gap);
+    }
+
     [Fact]
     public void Check_EarlierPartOrManifest_CannotBeRepaired()
     {

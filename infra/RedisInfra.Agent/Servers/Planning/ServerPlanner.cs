@@ -82,7 +82,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
         if (HasEndedWhileLoading(state) && check is null)
             return new(ServerStep.CheckFiles, "the server ended before it had loaded its files");
         if (check?.Gap is { } gap && copy is null)
-            return new(ServerStep.CloseGap, $"a full disk has left {gap.End - gap.Start} zeros in {gap.File}");
+            return new(ServerStep.CloseGap, $"a full disk or a crash has left zeros in {gap.File}");
         if (check?.Damage is { } damage)
         {
             return copy is null

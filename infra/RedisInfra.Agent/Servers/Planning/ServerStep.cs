@@ -12,7 +12,7 @@ public enum ServerStep
     /// <summary>Reads the server's files, to find out whether they are damaged.</summary>
     CheckFiles,
 
-    /// <summary>Removes the zeros that a full disk has left between two commands of the append-only file.</summary>
+    /// <summary>Removes the zeros that a full disk or a power failure has left in the append-only file.</summary>
     CloseGap,
 
     /// <summary>Moves the append-only file away, so that the snapshot is loaded.</summary>
