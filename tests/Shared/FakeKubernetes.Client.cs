@@ -135,7 +135,7 @@ internal sealed partial class FakeKubernetes
             if (cluster.Find(kind, name, @namespace) is not { } found)
                 return false;
             if (options?.Uid is { } uid && uid != found.Uid())
-                throw new KubeException(HttpStatusCode.Conflict, "Conflict", $"{kind} {name} has another UID");
+                return false;
             if (options is not { DryRun: true })
                 Remove(apiVersion, kind, @namespace, name);
             return true;

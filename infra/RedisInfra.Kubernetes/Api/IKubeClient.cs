@@ -92,8 +92,8 @@ public interface IKubeClient
         CancellationToken cancellationToken);
 
     /// <summary>Requests an object's deletion; finalizers and graceful stops continue afterwards.</summary>
-    /// <returns>False when it didn't exist.</returns>
-    /// <exception cref="KubeException">The server refused, or a precondition doesn't hold (Conflict).</exception>
+    /// <returns>False if it didn't exist, or if the object of that name has another UID by now.</returns>
+    /// <exception cref="KubeException">The server refused, or the object has another version (Conflict).</exception>
     Task<bool> DeleteAsync(
         string apiVersion, string kind, string? @namespace, string name, DeleteOptions? options,
         CancellationToken cancellationToken);

@@ -83,10 +83,13 @@ public sealed partial class KubeClient
             await SendAsync(HttpMethod.Delete, path, body, isIdempotent: true, cancellationToken);
             return true;
         }
-        catch (KubeException exception) when (exception.IsNotFound)
+        catch (KubeException exception) when (exception.IsNotFound || IsReplaced(exception))
         {
             return false;
         }
+
+        bool IsReplaced(KubeException exception) =>
+            exception.Status == HttpStatusCode.Conflict && options is { Uid: not null, ResourceVersion: null };
     }
 
     public async Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken)

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Admin.Placement;
@@ -85,16 +84,7 @@ internal static class PodCalls
     }
 
     /// <summary>Deletes the pod with this UID, if it exists. Another pod that has its name by now stays.</summary>
-    public static async Task DeletePodAsync(
-        this IKubeClient client, string pod, string uid, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await client.DeleteAsync("v1", "Pod", null, pod, new() { Uid = uid }, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.Status == HttpStatusCode.Conflict)
-        {
-            // Somebody else has deleted the pod, and its workload has replaced it.
-        }
-    }
+    public static Task DeletePodAsync(
+        this IKubeClient client, string pod, string uid, CancellationToken cancellationToken) =>
+        client.DeleteAsync("v1", "Pod", null, pod, new() { Uid = uid }, cancellationToken);
 }

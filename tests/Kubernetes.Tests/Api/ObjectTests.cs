@@ -93,9 +93,8 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
     public async Task DeleteAsync_WithPrecondition_OnlyDeletesThatObject()
     {
         var made = await _client.ApplyAsync(Config("gone", "1"), null, default);
-        var refused = await Assert.ThrowsAsync<KubeException>(() => _client.DeleteAsync(
+        Assert.False(await _client.DeleteAsync(
             "v1", "ConfigMap", null, "gone", new DeleteOptions { Uid = Guid.NewGuid().ToString() }, default));
-        Assert.Equal(System.Net.HttpStatusCode.Conflict, refused.Status);
         Assert.True(await _client.DeleteAsync(
             "v1", "ConfigMap", null, "gone", new DeleteOptions { Uid = made.Uid() }, default));
         Assert.False(await _client.DeleteAsync("v1", "ConfigMap", null, "gone", null, default));
