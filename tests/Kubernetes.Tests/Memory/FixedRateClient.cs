@@ -127,7 +127,7 @@ internal sealed class FixedRateClient(string address, int port, string password,
 internal sealed record Waits(TimeSpan[] Sorted, int Errors)
 {
     /// <summary>The p50, the p99 and the longest wait, in milliseconds.</summary>
-    public override string ToString() => FormattableString.Invariant($"{At(0.5):0.0} / {At(0.99):0} / {At(1):0}");
+    public override string ToString() => FormattableString.Invariant($"{At(0.5):0.0}/{At(0.99):0}/{At(1):0}");
 
     private double At(double share) => Sorted[(int)((Sorted.Length - 1) * share)].TotalMilliseconds;
 }

@@ -72,7 +72,9 @@ public sealed class ServingBench : ProjectFixture
         var table = new PageTable($"serving: {run}", "share", "writes a second", "the rewrite takes");
         FullDeployment? full = null;
         var rates = new Queue<int>(s_rates.SkipWhile(rate => cpuLimit != "" && rate > Rate));
-        for (var percent = 45; percent <= 75; percent += 5)
+        // With little CPU, each rewrite takes half a minute, so only the default share is measured.
+        var highest = cpuLimit == "" ? 75 : 45;
+        for (var percent = 45; percent <= highest; percent += 5)
         {
             Project.Set("full.maxMemoryPercent", $"{percent}");
             (await Project.UpAsync()).Succeeded();
