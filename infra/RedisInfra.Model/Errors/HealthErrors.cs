@@ -214,7 +214,7 @@ public static class HealthErrors
         Text: "A master has begun several full syncs in a short time.",
         Cause: "A replica can't replace the master during a full sync.",
         Remedy: "If restarts or failovers have caused the syncs, this finding ends by itself. If the syncs go on, "
-            + "declare more memory, or a higher client-output-buffer-limit for replicas in config.");
+            + "lower the write rate until a sync has ended, or declare more memory.");
 
     public static readonly DiagnosticDescriptor ReplicaLags = new(
         "RI4949",
@@ -251,7 +251,7 @@ public static class HealthErrors
         "RI4956",
         Text: "The memory guard had to intervene to keep a server below its memory limit.",
         Cause: "",
-        Remedy: "If writers wait too long, declare more memory or a lower maxMemoryPercent: see "
+        Remedy: "If this happens often, declare more memory or a lower maxMemoryPercent: see "
             + "docs/explanation/memory.md#the-memory-guard.");
 
     public static readonly DiagnosticDescriptor MemoryGuardInsufficient = new(
