@@ -14,15 +14,15 @@ internal sealed class MemberFence(ServerFiles files, LocalServer server)
 {
     private readonly Pod _pod = files.Pod;
 
-    /// <summary>A new agent can't know the last contact, and must not fence a master after one lost message.</summary>
-    private long _quorumAt = files.Pod.Time.GetTimestamp();
+    /// <summary>A new agent can't know the last proof, and must not fence a master after one lost message.</summary>
+    private long _provenAt = files.Pod.Time.GetTimestamp();
 
     /// <summary>Why the server is fenced; null if it isn't.</summary>
     public string? Reason { get; private set; }
 
     /// <summary>Notes that nothing is wrong with the member, so that its peers aren't queried.</summary>
     public void NoteSettled(MemberReport self) =>
-        NoteQuorum(_pod.Time.GetTimestamp(), isFromAcknowledgements: self.IsMaster);
+        NoteProof(_pod.Time.GetTimestamp(), self.IsMaster ? MasterFence.AcknowledgementAge : TimeSpan.Zero);
 
     /// <param name="self">The member.</param>
     /// <param name="set">What the others have answered.</param>
@@ -32,8 +32,8 @@ internal sealed class MemberFence(ServerFiles files, LocalServer server)
     {
         var mayBeMaster = self.Phase == MemberPhase.Unreachable
             || (self.Phase == MemberPhase.Running && (self.IsMaster || self.IsSwitchingOver));
-        if (!mayBeMaster || set.HasQuorum)
-            NoteQuorum(askedAt, isFromAcknowledgements: mayBeMaster && !set.ReachesMostSentinels);
+        if ((mayBeMaster ? MasterFence.ProofAge(self, set) : TimeSpan.Zero) is { } age)
+            NoteProof(askedAt, age);
         if (self.Phase != MemberPhase.Running)
         {
             Reason = mayBeMaster ? Reason : null;
@@ -43,18 +43,17 @@ internal sealed class MemberFence(ServerFiles files, LocalServer server)
         // The server may have a fence of the previous agent. A fence that somebody else has lifted is closed again.
         var mayHaveFence = minReplicas is null or WriteFence.CutOff;
         var isClosed = Reason is not null || (mayHaveFence && await HasFenceAsync());
-        var step = MasterFence.Next(self, set, _pod.Time.GetElapsedTime(_quorumAt));
+
+        // The time that this agent has needed for the query says nothing about the network.
+        var step = MasterFence.Next(self, set, _pod.Time.GetElapsedTime(_provenAt, askedAt));
         if (step == FenceStep.Open && isClosed)
             await OpenAsync(self.IsMaster ? "this member is still the master" : "this member is a replica now");
         else if (step == FenceStep.Close || isClosed)
             await CloseAsync(MasterFence.Explain(self, set));
     }
 
-    private void NoteQuorum(long timestamp, bool isFromAcknowledgements)
-    {
-        var age = isFromAcknowledgements ? MasterFence.AcknowledgementAge : TimeSpan.Zero;
-        _quorumAt = Math.Max(_quorumAt, timestamp - (long)(age.TotalSeconds * _pod.Time.TimestampFrequency));
-    }
+    private void NoteProof(long timestamp, TimeSpan age) =>
+        _provenAt = Math.Max(_provenAt, timestamp - (long)(age.TotalSeconds * _pod.Time.TimestampFrequency));
 
     private async Task<bool> HasFenceAsync() =>
         WriteFence.ReplicasIn(await server.GetSettingsAsync(WriteFence.ReplicasSetting)) == WriteFence.CutOff;

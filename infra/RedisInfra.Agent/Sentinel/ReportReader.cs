@@ -41,6 +41,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         return new(address, new Term(ParseNumber(fields["config-epoch"]), master.Text))
         {
             IsMasterDown = flags.Contains("s_down"),
+            SilenceMs = describesMaster ? ParseNumber(fields["last-ok-ping-reply"]) : 0,
             IsPromoting = flags.Contains("failover_in_progress"),
             HasSeenReplica = describesMaster && fields["role-reported"] == "slave",
             DownAfterMs = (int)ParseNumber(fields["down-after-milliseconds"]),

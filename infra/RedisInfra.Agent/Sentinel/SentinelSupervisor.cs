@@ -18,9 +18,15 @@ internal sealed class SentinelSupervisor : RedisSupervisor
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>A link counts as steady once it has worked for this long. Replicas reconnect in that time.</summary>
+    private static readonly TimeSpan s_steadyTime = TimeSpan.FromSeconds(5);
+
     private readonly SetPeers _peers;
     private readonly ReportReader _reader;
     private State _state;
+
+    /// <summary>The master that the Sentinel has last missed for several pings; null if it has missed none.</summary>
+    private Interruption? _interruption;
 
     public SentinelSupervisor(Pod pod) : base(pod, ServerKind.Sentinel)
     {
@@ -123,14 +129,15 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     /// <summary>Tells the Sentinel what the agents know about the master and about other Sentinels.</summary>
     private async Task<TimeSpan> InformAsync(SentinelReport self)
     {
-        var hasNews = self != _state.Announced;
+        var news = self with { SilenceMs = 0 };
+        var hasNews = news != _state.Announced;
         if (!hasNews && _state.IsSettled && !_peers.IsQueryDue(SetPeers.SettledInterval))
             return ServingInterval;
 
         var set = await _peers.QueryAsync(new(Pod.Host) { Sentinel = self, HasNews = hasNews });
         var known = await _reader.ReadKnownAsync(MasterName);
         var decision = SentinelPlanner.Next(self, known.Sentinels, set, known.FalseReplica);
-        _state = _state with { Announced = self, IsSettled = decision.Step == SentinelStep.Stay && !self.IsMasterDown };
+        _state = _state with { Announced = news, IsSettled = decision.Step == SentinelStep.Stay && !self.IsMasterDown };
         SetStatus($"{decision.Step}", isReady: true, decision.Reason);
         switch (decision.Step)
         {
@@ -168,12 +175,22 @@ internal sealed class SentinelSupervisor : RedisSupervisor
         try
         {
             var port = Files.Access.InternalPort(PodLayout.SentinelPort);
-            return await _reader.ReadSentinelAsync(MasterName, port).WaitAsync(s_answerTimeout, Pod.Time);
+            var report = await _reader.ReadSentinelAsync(MasterName, port).WaitAsync(s_answerTimeout, Pod.Time);
+            return report is null ? null : WithInterruption(report);
         }
         catch (TimeoutException)
         {
             throw new IOException(Unreachable);
         }
+    }
+
+    private SentinelReport WithInterruption(SentinelReport report)
+    {
+        if (report.SilenceMs >= MasterFence.MinSilence.TotalMilliseconds)
+            _interruption = new(report.Term.Master, Pod.Time.GetTimestamp());
+        var wasInterrupted = _interruption is var (master, at) && master == report.Term.Master
+            && Pod.Time.GetElapsedTime(at) < s_steadyTime;
+        return report with { WasInterrupted = wasInterrupted };
     }
 
     private void Restart(string reason)
@@ -195,6 +212,8 @@ internal sealed class SentinelSupervisor : RedisSupervisor
             Pod.Log.Write(decision, reason);
         _state = _state with { Status = new(isReady, reason) };
     }
+
+    private sealed record Interruption(string Master, long At);
 
     private sealed record State(AgentStatus Status)
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
 using RedisInfra.Agent.Servers;
 using RedisInfra.Contract.Pods;
 
@@ -13,8 +14,17 @@ internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string
     /// <summary>A peer that timed out the last time must not slow a switchover down.</summary>
     private static readonly TimeSpan s_timeoutWhileUnreachable = TimeSpan.FromMilliseconds(100);
 
+    private static readonly TimeSpan s_lateAnswerTimeout = TimeSpan.FromSeconds(3);
+
     private readonly Pod _pod = files.Pod;
     private bool _hasTimedOut;
+    private Task _lateQuery = Task.CompletedTask;
+    private Answer? _latest;
+
+    /// <summary>The peer's latest answer, as seen from a query that began then; null without one.</summary>
+    public Witness? WitnessAt(long timestamp) => _latest is var (message, askedAt)
+        ? new(host, message.Sentinel, _pod.Time.GetElapsedTime(askedAt, Math.Max(askedAt, timestamp)))
+        : null;
 
     /// <summary>The peer's report; null if the peer doesn't answer in time.</summary>
     public async Task<PeerMessage?> QueryAsync(bool isSentinel, bool hasNews)
@@ -30,13 +40,30 @@ internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string
     private async Task<PeerMessage?> QueryAgentOrServerAsync(bool isSentinel, bool hasNews)
     {
         using var deadline = new CancellationTokenSource(s_answerTimeout, _pod.Time);
-        var answer = await directory.QueryAsync(host, QueryAddressAsync, deadline.Token);
+        var answer = await AskAsync(QueryAddressAsync, deadline.Token);
         _hasTimedOut = answer is null && deadline.IsCancellationRequested;
+        if (_hasTimedOut && isSentinel && _lateQuery.IsCompleted)
+            _lateQuery = QuerySentinelPatientlyAsync();
         return answer;
 
         async Task<PeerMessage?> QueryAddressAsync(IPAddress address) =>
             await Requests.TryAsync(() => QueryAgentAsync(address, hasNews, deadline.Token))
             ?? await Requests.TryAsync(() => QueryServerAsync(address, isSentinel, deadline.Token));
+    }
+
+    /// <summary>Either agent may only be starved of CPU, which is no reason to fence a master.</summary>
+    private Task<PeerMessage?> QuerySentinelPatientlyAsync() => Requests.TryAsync(
+        _pod.Time, s_lateAnswerTimeout,
+        deadline => AskAsync(address => QueryServerAsync(address, isSentinel: true, deadline), deadline));
+
+    private async Task<PeerMessage?> AskAsync(
+        Func<IPAddress, Task<PeerMessage?>> query, CancellationToken cancellationToken)
+    {
+        var askedAt = _pod.Time.GetTimestamp();
+        var answer = await directory.QueryAsync(host, query, cancellationToken);
+        if (answer is not null && !(_latest?.AskedAt > askedAt))
+            _latest = new(answer, askedAt);
+        return answer;
     }
 
     private Task<PeerMessage?> QueryAgentAsync(IPAddress address, bool hasNews, CancellationToken cancellationToken)
@@ -67,4 +94,6 @@ internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string
         var member = await reader.ReadMemberAsync(files.Access.PingSeconds);
         return new(host) { Member = member.IsMaster ? member : null };
     }
+
+    private sealed record Answer(PeerMessage Message, long AskedAt);
 }

@@ -71,6 +71,7 @@ internal sealed class SetPeers
     /// <param name="own">This pod's report, and whether it is news for the peers.</param>
     public async Task<SentinelObservation> QueryAsync(PeerMessage own)
     {
+        var startedAt = _pod.Time.GetTimestamp();
         var members = DeclaredMembers;
         var sentinels = _pod.ReadMountedList(PodLayout.Sentinels);
         var hosts = UpdatePeers([.. members, .. sentinels, .. TakeHostsWithNews(), _latestMaster]);
@@ -85,11 +86,14 @@ internal sealed class SetPeers
             [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()])
         {
             Contacts = [.. reports.OfType<PeerMessage>().Select(message => message.Host), .. acknowledging],
+            Witnesses = [.. hosts.Intersect(sentinels).Select(WitnessOf).OfType<Witness>()],
         };
         _queriedAt = _pod.Time.GetTimestamp();
         _latestMaster = set.LatestTerm.Master;
         _departed = isMaster ? set.FindDeparted(_departed) : [];
         return set with { Departed = _departed };
+
+        Witness? WitnessOf(string host) => _peers[host].WitnessAt(startedAt);
     }
 
     private List<string> TakeHostsWithNews()

@@ -8,6 +8,12 @@ public sealed record SentinelReport(SentinelAddress Address, Term Term)
     /// <summary>Whether the Sentinel considers that master down.</summary>
     public bool IsMasterDown { get; init; }
 
+    /// <summary>The time since that master last answered a ping: "last-ok-ping-reply" of SENTINEL MASTER.</summary>
+    public long SilenceMs { get; init; }
+
+    /// <summary>Whether the Sentinel has missed that master for several pings, now or in the last seconds.</summary>
+    public bool WasInterrupted { get; init; }
+
     /// <summary>
     /// Whether that master reported the role of a replica when the Sentinel last asked it: "role-reported" of SENTINEL
     /// MASTER.

@@ -4,23 +4,23 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Agent.Sentinel.Planning;
 
 /// <summary>
-/// Decides when the master of a Sentinel set refuses writes, because a replica that it can't reach may have been
-/// promoted. Every promotion needs a quorum, and two sides of a partition never both have a quorum: see
-/// <see cref="SentinelObservation.HasQuorum"/>.
+/// Decides when the master of a Sentinel set refuses writes, because a replica that lacks them may be promoted. Two
+/// things rule that out: all replicas acknowledge the writes, or most Sentinels hear the master. That an agent answers
+/// proves neither, because a new connection can work while the servers' own connections hang.
 /// </summary>
 public static class MasterFence
 {
     /// <summary>The age that the last acknowledgement of a replica can have while the replica is in sync.</summary>
     public static readonly TimeSpan AcknowledgementAge = TimeSpan.FromSeconds(ReplicaLink.MaxLagSeconds);
 
-    /// <summary>Replicas and agents report once a second, so a shorter silence proves nothing.</summary>
-    private const int MinTimeoutMs = 3_000;
+    /// <summary>Replicas and Sentinels report once a second, so a shorter silence proves nothing.</summary>
+    public static readonly TimeSpan MinSilence = TimeSpan.FromSeconds(3);
 
     /// <summary>The next step.</summary>
     /// <param name="self">The member.</param>
     /// <param name="set">What the others have just answered.</param>
-    /// <param name="sinceQuorum">The time since the member last had a quorum, or wasn't a master.</param>
-    public static FenceStep Next(MemberReport self, SentinelObservation set, TimeSpan sinceQuorum)
+    /// <param name="sinceProof">The time since the member last had a proof, or wasn't a master.</param>
+    public static FenceStep Next(MemberReport self, SentinelObservation set, TimeSpan sinceProof)
     {
         if (self.Phase != MemberPhase.Running)
             return FenceStep.Keep;
@@ -28,13 +28,28 @@ public static class MasterFence
         // A switchover that fails makes the member a master again.
         if (!self.IsMaster)
             return self.IsSwitchingOver ? FenceStep.Keep : FenceStep.Open;
-        if (IsUnheard(self, set) || IsStoppingAlone(self))
-            return FenceStep.Close;
-        if (set.HasQuorum)
-            return IsUnchallenged(self, set) ? FenceStep.Open : FenceStep.Keep;
 
-        var isOverdue = sinceQuorum.TotalMilliseconds >= Math.Max(set.Roster.DownAfterMs, MinTimeoutMs);
-        return isOverdue ? FenceStep.Close : FenceStep.Keep;
+        var isOverdue = sinceProof >= MinSilence && sinceProof.TotalMilliseconds >= set.Roster.DownAfterMs;
+        if (isOverdue || IsStoppingAlone(self))
+            return FenceStep.Close;
+        return HasProof(self, set) && IsUnchallenged(self, set) ? FenceStep.Open : FenceStep.Keep;
+    }
+
+    /// <summary>
+    /// The age of the latest proof that no replica without this master's writes can be promoted; null without a proof.
+    /// </summary>
+    public static TimeSpan? ProofAge(MemberReport self, SentinelObservation set)
+    {
+        var acknowledging = self is { Phase: MemberPhase.Running, IsMaster: true } ? self.InSync ?? [] : [];
+        var silences = set.Witnesses.Where(witness => set.Roster.Counts(witness.Host))
+            .Select(witness => SilenceAt(witness, self, hasAcknowledgements: acknowledging.Count > 0))
+            .OfType<TimeSpan>().Order();
+        var ages = silences.Where((_, index) => set.IsSentinelMajority(index + 1)).Take(1).ToList();
+
+        var replicas = set.DeclaredMembers.Except([self.Host, .. set.Departed]).Where(set.Roster.Counts);
+        if (replicas.Except(acknowledging).All(host => CannotBePromoted(host, set)))
+            ages.Add(AcknowledgementAge);
+        return ages.Count == 0 ? null : ages.Min();
     }
 
     /// <summary>Why a master is fenced, as a clause.</summary>
@@ -44,23 +59,30 @@ public static class MasterFence
             return "its pod stops, and no replica gets its writes";
         if (!set.HasQuorum)
             return $"it reaches no majority of the Sentinels, and not all members. {set.DescribeUnreachable()}";
-        return IsUnheard(self, set)
-            ? "most Sentinels can't reach it, and a replica doesn't get its writes"
-            : "it was cut off, and isn't certain yet that no other member has been promoted";
+        return HasProof(self, set)
+            ? "it was cut off, and isn't certain yet that no other member has been promoted"
+            : "most Sentinels don't hear it steadily, and a replica doesn't get its writes";
     }
 
-    /// <summary>
-    /// Whether the master is cut off in one direction: it reaches the Sentinels, but most of them have missed it for
-    /// down-after, and may promote a replica that lacks its writes.
-    /// </summary>
-    private static bool IsUnheard(MemberReport self, SentinelObservation set)
+    private static bool HasProof(MemberReport self, SentinelObservation set) => ProofAge(self, set) < MinSilence;
+
+    /// <summary>For how long a Sentinel may have missed the master; null if its answer proves nothing.</summary>
+    private static TimeSpan? SilenceAt(Witness witness, MemberReport self, bool hasAcknowledgements)
     {
-        // A Sentinel that has seen the member as a replica only hasn't noticed its promotion yet.
-        var doubters = set.Sentinels
-            .Count(sentinel => sentinel is { IsMasterDown: true, HasSeenReplica: false } && Names(sentinel, self));
-        var replicas = set.DeclaredMembers.Where(host => host != self.Host && set.Roster.Counts(host));
-        return set.IsSentinelMajority(doubters) && replicas.Any(host => self.InSync?.Contains(host) is not true);
+        // A Sentinel that doesn't run, or doesn't know this master yet, can't vote against it.
+        if (witness.Report is not { } sentinel || !Names(sentinel, self))
+            return witness.Age;
+
+        // On a flapping link, a Sentinel hears the master in each gap, while the replicas fall further behind.
+        if (sentinel.WasInterrupted && !hasAcknowledgements)
+            return null;
+        return witness.Age + TimeSpan.FromMilliseconds(sentinel.SilenceMs);
     }
+
+    private static bool CannotBePromoted(string host, SentinelObservation set) => set.Members.Any(
+        member => member.Host == host
+            && member is { Phase: MemberPhase.Stopped or MemberPhase.Loading }
+                or { IsMaster: false, IsPromotable: false });
 
     /// <summary>Whether new writes would be lost if a replica were elected while the master's pod is away.</summary>
     private static bool IsStoppingAlone(MemberReport self) => self is { IsLeaving: true, InSync: [] };

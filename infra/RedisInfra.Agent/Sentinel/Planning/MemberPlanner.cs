@@ -318,8 +318,12 @@ public static class MemberPlanner
 
         if (!isFollowing)
             return Follow(master.Host, "that member is the master");
+
+        // After a cut, TCP may wait for as long again before it retransmits. A new connection works at once.
+        if (self.IsLinkStale)
+            return input.After(3, $"it doesn't hear {master.Host}", Follow(master.Host, "its connection hangs"));
         if (master.Replicas!.Contains(self.Host))
-            return Hold(self.IsLinkStale ? $"it doesn't hear {master.Host}" : $"it copies the data of {master.Host}");
+            return Hold($"it copies the data of {master.Host}");
 
         // Redis waits for a minute if it connects to an old address, or to a port that is just being closed.
         return input.After(3, $"it connects to {master.Host}", Follow(master.Host, "the last attempt hangs"));

@@ -2,6 +2,12 @@ using RedisInfra.Contract.Sentinel;
 
 namespace RedisInfra.Agent.Sentinel.Planning;
 
+/// <summary>The latest answer from the pod of a Sentinel. It may have come too late for its own query.</summary>
+/// <param name="Host">The host name of the pod.</param>
+/// <param name="Report">Null if only the agent has answered, because the Sentinel doesn't run.</param>
+/// <param name="Age">The time from that query to the current one.</param>
+public sealed record Witness(string Host, SentinelReport? Report, TimeSpan Age);
+
 /// <summary>
 /// What an agent has just heard from the members and Sentinels of its set. Those that didn't answer are left out.
 /// </summary>
@@ -18,6 +24,9 @@ public sealed record SentinelObservation(
     /// replicas that acknowledge the writes of the agent's own member.
     /// </summary>
     public IReadOnlyList<string> Contacts { get; init; } = [];
+
+    /// <summary>The latest answer of each Sentinel's pod that has ever answered.</summary>
+    public IReadOnlyList<Witness> Witnesses { get; init; } = [];
 
     /// <summary>The replicas that a master needn't reach: see <see cref="FindDeparted"/>.</summary>
     public IReadOnlyList<string> Departed { get; init; } = [];
@@ -57,10 +66,7 @@ public sealed record SentinelObservation(
     /// Whether no member that is unreachable can be promoted: a promotion needs most Sentinels, and a member. A master
     /// without a quorum is fenced, so a member only begins a term while it has a quorum.
     /// </summary>
-    public bool HasQuorum => ReachesMostSentinels || ReachesAllMembers;
-
-    /// <summary>Whether the pods of most Sentinels were reached. Their Sentinels needn't run.</summary>
-    public bool ReachesMostSentinels => IsSentinelMajority(DeclaredSentinels.Count(Reaches));
+    public bool HasQuorum => IsSentinelMajority(DeclaredSentinels.Count(Reaches)) || ReachesAllMembers;
 
     /// <summary>
     /// Whether the pods of all members were reached. A second master may have been promoted by Sentinels that are
