@@ -41,6 +41,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly NewMemberJoiner _joiner;
     private readonly CopyWatcher _copy;
     private readonly ElectionGuard _elections;
+    private readonly ServerFence _fence;
     private State _state;
 
     public ClusterMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Cluster, planner)
@@ -60,6 +61,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyWatcher(Files, Server, _peers);
         _elections = new ElectionGuard(Files, Server);
+        _fence = new ServerFence(Files, Server);
     }
 
     public override AgentStatus Status
@@ -69,7 +71,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             var status = base.Status;
             if (status.IsReady && _state.IsUndeclared is true)
                 return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
-            if (status.IsReady && (_joiner.Problem ?? _copy.Problem) is { } problem)
+            if (status.IsReady && (_fence.Reason ?? _joiner.Problem ?? _copy.Problem) is { } problem)
                 return status with { IsReady = false, Reason = problem };
             return status;
         }
@@ -96,6 +98,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
     {
+        Fence = _fence.Reason,
         MinReplicas = MinReplicas,
         StalePromotionAt = _elections.StalePromotionAt,
         IsStopped = _state.StoppedAt is not null,
@@ -236,6 +239,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var known = _clusterFiles.ReadNodes();
         _copy.Reset(known);
         _elections.Reset();
+        _fence.Reset();
         var saved = isDamaged ? new SavedData.Damaged() : _clusterFiles.ReadSavedData();
         var round = _state.Round;
         _state = _state with
@@ -281,6 +285,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var info = InfoText.Parse(replies[0].Text);
         _state = _state with { LastPosition = MasterPosition.From(info) };
         RejoinOnce();
+        await ReviewFenceAsync();
 
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
         if (!replies[2].IsError)
@@ -301,6 +306,20 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var hasJustLostLink = await _copy.StepAsync(info, _joiner.AwaitsRole);
         await _elections.StepAsync(info);
         return hasJustLostLink || isSwitchingOver;
+    }
+
+    /// <summary>Lifts the fence with which every server starts, as soon as that is safe.</summary>
+    private async Task ReviewFenceAsync()
+    {
+        if (!await _fence.IsClosedAsync(MinReplicas))
+            return;
+
+        // The members that were heard have told the server of an election before it lists its slots.
+        var heard = await Server.ReadHeardMembersAsync();
+        if (ShardRole.MayHaveMissedElection(await Server.ReadNodesAsync(), heard))
+            await _fence.CloseAsync("it hasn't heard most masters since its start, and may have been replaced");
+        else
+            await _fence.OpenAsync(_fence.Reason is null ? null : "it has heard most masters, or has no slots");
     }
 
     /// <summary>

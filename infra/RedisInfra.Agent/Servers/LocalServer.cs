@@ -5,6 +5,7 @@ using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -48,6 +49,17 @@ internal sealed class LocalServer(ServerFiles files)
     public async Task<ServerVersion> ReadVersionAsync() => ServerVersion.Of(await InfoAsync("server"));
 
     public async Task<NodeTable> ReadNodesAsync() => NodeTable.Parse((await SendAsync("CLUSTER", "NODES")).Text);
+
+    /// <summary>
+    /// The members that have sent this server a message on a link of their own. CLUSTER NODES can't tell that: Redis
+    /// counts the loading of nodes.conf as an answer of each member.
+    /// </summary>
+    public async Task<List<NodeId>> ReadHeardMembersAsync() =>
+    [
+        .. from link in (await SendAsync("CLUSTER", "LINKS")).Items
+           where link.Field("direction").Text == "from"
+           select NodeId.Parse(link.Field("node").Text),
+    ];
 
     public async Task<ServerSetup> ReadSetupAsync()
     {

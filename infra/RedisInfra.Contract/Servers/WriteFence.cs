@@ -17,8 +17,8 @@ public sealed record WriteFence(int Replicas, int Lag)
     public const int Closed = 99;
 
     /// <summary>
-    /// The value of <see cref="Replicas"/> with which an agent stops the writes of a master that is cut off from its
-    /// Sentinel set. Unlike a takeover's fence, this value is never saved, and only that agent may revert it.
+    /// The value of <see cref="Replicas"/> with which an agent stops the writes of a master that may have been
+    /// replaced. Unlike a takeover's fence, this value is never on the volume, and only that agent may revert it.
     /// </summary>
     public const int CutOff = 98;
 

@@ -9,21 +9,20 @@ public static class PlacementErrors
         "RI5101",
         Text: "The masters of a Redis Cluster couldn't be spread over nodes and zones.",
         Cause: "The cluster works, but it stops if a node or zone with half of its masters fails.",
-        Remedy: "Correct the cause, and run up again. Agents that know their zones also try again by themselves.",
+        Remedy: "Correct the cause, and run up again. The agents also try again by themselves.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ZonesUnknown = new(
         "RI5102",
-        Text: "The zones of a Redis Cluster's members are unknown, so only up spreads the masters, and only over "
-            + "nodes.",
+        Text: "The zones of a Redis Cluster's members are unknown, so the masters are only spread over nodes.",
         Cause: "You lack the RBAC permission to list nodes, and Kubernetes only labels pods with their zones since "
             + "version 1.35.",
-        Remedy: "Ask for the RBAC permission to list nodes, and run up again. Until then, run up after each drain.",
+        Remedy: "Ask for the RBAC permission to list nodes, and run up again.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor MasterFenced = new(
         "RI5110",
-        Text: "The master of a Sentinel set is fenced, and refuses writes.",
+        Text: "A master is fenced, and refuses writes.",
         Cause: "Another member may have been promoted, and then these writes would be lost.",
         Remedy: "Bring the unreachable pods or their network back: the fence is then lifted by itself. Only if their "
             + "machines are off, run `redisinfra failover NAME --lost`.");

@@ -30,6 +30,7 @@ internal sealed class ShardMember : SimulatedPod
     private long? _linkedAt;
     private long _pausedUntil;
     private bool _hasHadLink;
+    private bool _hasHeardOthers;
     private Failover _failover;
     private long _failoverEndsAt;
     private int _switchoverRequests;
@@ -110,7 +111,8 @@ internal sealed class ShardMember : SimulatedPod
     public bool Accept(int write)
     {
         var isInMinority = Now - _heardAt > _world.NodeTimeout;
-        if (!IsMaster || Files.IsFull || Now < _loadedAt + WritableAfter || isInMinority || Now < _pausedUntil)
+        var isHeldBack = Now < _loadedAt + WritableAfter || Now < _pausedUntil || HasFence;
+        if (!IsMaster || Files.IsFull || isInMinority || isHeldBack)
             return false;
         Data = Data.Add(write);
         _offset++;
@@ -173,6 +175,7 @@ internal sealed class ShardMember : SimulatedPod
         _heardOthersAt = Now;
         _flaggedMasterAt = null;
         _hasHadLink = false;
+        _hasHeardOthers = false;
         _failoverEndsAt = 0;
         Settings["proc-title-template"] = "{title}";
         if (!Volume.IsDamaged)
@@ -214,6 +217,7 @@ internal sealed class ShardMember : SimulatedPod
         ["CLUSTER", "NODES"] => RespValue.Bulk(Claim is null ? "" : _world.NodesOf(this, Claim)),
         ["CLUSTER", "INFO"] => RespValue.Bulk(
             $"cluster_current_epoch:{Claim?.Epoch}\ncluster_stats_messages_mfstart_sent:{_switchoverRequests}"),
+        ["CLUSTER", "LINKS"] => LinksFrom(_hasHeardOthers ? _world.OtherMasterIds : []),
         ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
         ["CLUSTER", "REPLICATE", _] => Ok(() => IsStray = false),
         ["CLIENT", "PAUSE", var milliseconds, "WRITE"] => Ok(() => _pausedUntil = Now + int.Parse(milliseconds)),
@@ -290,7 +294,10 @@ internal sealed class ShardMember : SimulatedPod
         if (IsMaster ? Hears(_world.Others) : Upstream.IsStarted && Hears(Upstream))
             _heardAt = Now;
         if (Hears(_world.Others))
+        {
             _heardOthersAt = Now;
+            _hasHeardOthers = true;
+        }
 
         // A replica that misses its master adopts the flag from the other masters.
         if (Upstream.FailedAt is null || IsMaster)

@@ -15,6 +15,8 @@ internal sealed class ShardWorld : World
 {
     private const int Tick = 250;
 
+    private static readonly string s_thirdMasterId = new('f', NodeId.Length);
+
     private readonly List<int> _acknowledged = [];
     private readonly SimulatedTime _clock;
     private int _histories;
@@ -55,7 +57,9 @@ internal sealed class ShardWorld : World
 
     public ShardMember? Master => Members.Where(member => member.IsMaster).MaxBy(member => member.Claim!.Epoch);
 
-    private bool IsWhole => Members.Count(member => member.IsMaster) == 1
+    public IEnumerable<string> OtherMasterIds => [IdOf(Others), s_thirdMasterId];
+
+    private bool IsWhole => Members.Count(member => member.IsMaster) == 1 && !Master!.HasFence
         && Members.All(member => member.IsRunning && !member.IsLeaving && (member.IsMaster || member.IsLinked));
 
     public int NewHistory() => ++_histories;
@@ -83,7 +87,7 @@ internal sealed class ShardWorld : World
 
         // The other shards are a majority.
         AppendLine(Others, null, 0, " 100-199");
-        text.Append($"{new string('f', NodeId.Length)} 10.255.0.1:6379@16379 master - ");
+        text.Append($"{s_thirdMasterId} 10.255.0.1:6379@16379 master - ");
         text.Append($"{PingSentTo(Others)} {long.MaxValue} 0 connected 200-16383\n");
         return text.ToString();
 

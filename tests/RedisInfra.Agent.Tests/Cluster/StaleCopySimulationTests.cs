@@ -129,6 +129,31 @@ public sealed class StaleCopySimulationTests
         Assert.Empty(writes.Except(former.Data));
     });
 
+    [Fact]
+    public void ReplacedMaster_StartsDuringACut_TakesNoWrite() =>
+        Seeds.AllPass(0, Count, seed => StartDuringCut(new(seed)));
+
+    [Fact]
+    public void ReplacedMaster_WhenServersIgnoreTheFence_FindsTheLoss() =>
+        Seeds.OneFailsWith("writes are lost", seed => StartDuringCut(new(seed) { IgnoresFences = true }));
+
+    /// <summary>The master's node boots before its network works, long after a replica was elected.</summary>
+    private static void StartDuringCut(ShardWorld world)
+    {
+        world.Start();
+        world.QuietUntil = world.Now + 2_001;
+        world.Pass(2_000);
+        var former = world.Master!;
+        former.Terminate(60_000, losesVolume: false);
+        former.CutUntil = world.Now + 120_000;
+
+        world.Pass(115_000);
+        Assert.False(former.IsReady);
+        world.Recover();
+
+        world.RequireAllWrites();
+    }
+
     /// <summary>The replicas reach the other masters a little sooner than their own master.</summary>
     private static void ReturnWhileFlagged(ShardWorld world)
     {

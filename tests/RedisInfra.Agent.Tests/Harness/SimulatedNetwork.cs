@@ -66,6 +66,8 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
         await SendAsync(target, cancellationToken);
         if (target.Agent?.Network._answer is not { } answer)
             return null;
+        if (target.AgentDelay > 0)
+            await Task.Delay(TimeSpan.FromMilliseconds(target.AgentDelay), time, cancellationToken);
         var reply = await answer(question).WaitAsync(cancellationToken);
         await TravelAsync(target, cancellationToken);
         return reply;

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -64,6 +65,9 @@ internal abstract class SimulatedPod
     /// <summary>Until then, the server's process hangs.</summary>
     public long FrozenUntil { get; set; }
 
+    /// <summary>The time that the agent needs to answer a peer, because it is starved of CPU.</summary>
+    public int AgentDelay { get; set; }
+
     public bool IsFrozen => Now < FrozenUntil;
 
     public virtual bool HasAofOpen => false;
@@ -75,6 +79,9 @@ internal abstract class SimulatedPod
 
     /// <summary>Whether the pod accepts connections for Redis commands.</summary>
     public virtual bool Listens => IsStarted;
+
+    /// <summary>Whether a fence makes the server refuse writes.</summary>
+    public bool HasFence => !_world.IgnoresFences && WriteFence.IsAnyIn(Settings);
 
     protected long Now => _world.Now;
 
@@ -218,6 +225,10 @@ internal abstract class SimulatedPod
         change();
         return Replies.Ok;
     }
+
+    /// <summary>The reply to CLUSTER LINKS of a server that has heard the members with these node ids.</summary>
+    protected static RespValue LinksFrom(IEnumerable<string> ids) =>
+        RespValue.Create([.. ids.Select(id => Replies.Texts("direction", "from", "node", id))]);
 
     /// <summary>Sets the time at which a pod that is absent is created.</summary>
     protected void Schedule(long startsAt) => _podStartsAt = startsAt;

@@ -39,6 +39,9 @@ internal abstract class World
 
     public Deception Deception { get; init; } = new();
 
+    /// <summary>Whether servers take writes although they are fenced, to show what the fence prevents.</summary>
+    public bool IgnoresFences { get; init; }
+
     /// <summary>The share of the requests to other pods that get no answer, in percent.</summary>
     public virtual int LossPercent => 0;
 

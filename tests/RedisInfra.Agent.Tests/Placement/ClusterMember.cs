@@ -100,7 +100,7 @@ internal sealed class ClusterMember : SimulatedPod
     /// <summary>A client's write.</summary>
     public bool Accept()
     {
-        if (!IsMaster || !IsInMajority)
+        if (!IsMaster || !IsInMajority || HasFence)
             return false;
         Writes++;
         return true;
@@ -188,6 +188,7 @@ internal sealed class ClusterMember : SimulatedPod
     protected override RespValue? ExecuteOwn(string[] words) => words switch
     {
         ["PING"] or ["CLIENT", "PAUSE", ..] or ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
+        ["CLUSTER", "LINKS"] => LinksFrom(_world.Members.Where(Talks).Select(ClusterWorld.IdOf)),
         ["CLUSTER", "NODES"] => RespValue.Bulk(_world.NodesOf(this)),
         ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_state:{(IsInMajority ? "ok" : "fail")}"),
         ["CLUSTER", "FAILOVER", ..] when IsMaster => Replies.Error("ERR You should send it to a replica"),

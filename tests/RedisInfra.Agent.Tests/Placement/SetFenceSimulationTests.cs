@@ -18,6 +18,23 @@ public sealed class SetFenceSimulationTests
     }
 
     [Fact]
+    public void Master_OnAFlappingLink_LosesNoMoreWritesThanInOneCut() =>
+        Seeds.AllPass(0, 30, seed => new SetOnNodes(new(seed)).Flap());
+
+    [Fact]
+    public void Master_WhenAReplicaIsGoneAndAllAgentsAreSlow_IsNotFenced() => Seeds.AllPass(0, 10, seed =>
+    {
+        var world = Start(seed);
+        var master = world.Master!;
+
+        Array.ForEach(world.Pods, pod => pod.AgentDelay = 10_000);
+        world.Members.First(member => member != master).Replace(60_000);
+        world.Pass(30_000);
+
+        Assert.False(master.IsFenced);
+    });
+
+    [Fact]
     public void Master_WhenNewPodsAreDeclaredAndDoNotExist_IsNotFenced_AlsoAfterItsAgentRestarts()
     {
         var world = Start(seed: 1);

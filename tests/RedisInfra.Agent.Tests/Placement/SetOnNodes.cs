@@ -50,8 +50,11 @@ internal sealed class SetOnNodes
             case 1:
                 LoseService(PickDomain());
                 break;
-            case 2 or 3 or 4:
+            case 2 or 3:
                 PowerOff(PickDomain());
+                break;
+            case 4:
+                Flap();
                 break;
             case 5:
                 Partition(PickDomain(), Traffic.All);
@@ -99,6 +102,26 @@ internal sealed class SetOnNodes
         _world.Pass(duration);
         _world.Recover();
         RequireOnlyLost(successor, faultAt);
+    }
+
+    /// <summary>The master's link fails again and again. In the gaps, only new connections work.</summary>
+    public void Flap()
+    {
+        var master = _world.Master!;
+        var flapping = new Place("flapping", Zone: null);
+        Datacenter.Put(master, flapping);
+        Begin(master, side: [master]);
+        for (var cuts = _world.Between(3, 8); cuts > 0; cuts--)
+        {
+            var duration = cuts == 1 ? ElectionTime : _world.Between(4_000, 6_000);
+            Datacenter.CutOff(flapping.DomainOf(FailureDomainKind.Node), Traffic.Peers, duration);
+            _world.Pass(duration + _world.Between(500, 2_000));
+        }
+
+        _world.Recover();
+        var lost = _world.FindLostWrites().Where(write => write.Master == master).ToList();
+        var span = lost.Count == 0 ? 0 : lost[^1].At - lost[0].At;
+        Require(span <= FenceTime + ReplicationDelay, $"the writes of {span} ms are lost");
     }
 
     /// <summary>Evicts the pods of each node in turn, as the budgets allow. No write is lost or fenced.</summary>

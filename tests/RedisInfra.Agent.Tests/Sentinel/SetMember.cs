@@ -20,6 +20,7 @@ internal sealed class SetMember : SimulatedPod
     private Link? _link;
     private long _heardAt;
     private long _connectAt;
+    private long _retransmitAt;
     private long _readyAt;
     private bool _isLoading;
     private bool _hasWaitingWrite;
@@ -51,7 +52,7 @@ internal sealed class SetMember : SimulatedPod
 
     public bool IsMaster => IsRunning && Upstream is null;
 
-    public bool IsFenced => IsMaster && !_world.IgnoresFences && WriteFence.IsAnyIn(Settings);
+    public bool IsFenced => IsMaster && HasFence;
 
     public bool HasPriority => IsStarted && Settings.GetValueOrDefault("replica-priority") != "0";
 
@@ -260,7 +261,7 @@ internal sealed class SetMember : SimulatedPod
             _link = null;
         if (_link is null && Now >= _connectAt && !IsSwitchingOver && _world.FindMember(Upstream) is { } upstream)
             Connect(upstream);
-        if (_link is not { Source: var source, IsCopying: var isCopying } || !Reaches(source))
+        if (_link is not { Source: var source, IsCopying: var isCopying } || !Delivers(source))
             return;
         _heardAt = Now;
         if (isCopying && Now < _readyAt)
@@ -282,6 +283,16 @@ internal sealed class SetMember : SimulatedPod
         Save();
     }
 
+    /// <summary>As in TCP, each retransmission that fails doubles the time until the next one.</summary>
+    private bool Delivers(SetMember source)
+    {
+        if (Now < _retransmitAt)
+            return false;
+        if (!Hears(source))
+            _retransmitAt = Now + (Now - _heardAt);
+        return Reaches(source);
+    }
+
     private void Connect(SetMember upstream)
     {
         _connectAt = Now + 1_000;
@@ -291,6 +302,7 @@ internal sealed class SetMember : SimulatedPod
         var shared = Position.Id == upstream.Position.Id ? upstream.Position : upstream._previous;
         var needsFullSync = Position.Id != shared.Id || Position.Offset > shared.Offset;
         _link = new(upstream, upstream._session, needsFullSync);
+        _retransmitAt = 0;
         _readyAt = Now + _world.Between(0, 3_000);
     }
 

@@ -48,9 +48,6 @@ internal sealed class SetWorld : World
     /// <summary>Whether the faults are a reason to fence a master.</summary>
     public bool MayFence { get; set; } = true;
 
-    /// <summary>Whether servers take writes although they are fenced, to show what the fence prevents.</summary>
-    public bool IgnoresFences { get; init; }
-
     /// <summary>The member to which a second client keeps its connection, whatever the Sentinels say.</summary>
     public SetMember? ConnectedMember { get; set; }
 

@@ -62,6 +62,19 @@ public static class ShardRole
     }
 
     /// <summary>
+    /// Whether a server that has just started must refuse writes. Redis trusts its nodes.conf for one node timeout,
+    /// however old that file is. An election needs most masters, so any majority has a master that knows of it.
+    /// </summary>
+    /// <param name="known">What the server knows.</param>
+    /// <param name="heard">The members from which the server has had a message since its start.</param>
+    public static bool MayHaveMissedElection(NodeTable known, IReadOnlyCollection<NodeId> heard)
+    {
+        var masters = known.Lines.Where(line => line.HasSlots).ToList();
+        var confirmations = masters.Count(line => line.IsMyself || heard.Contains(line.Id));
+        return known.Self is { HasSlots: true } && 2 * confirmations <= masters.Count;
+    }
+
+    /// <summary>
     /// Whether a master reaches neither one of its replicas nor most masters, so that a replica may have replaced it.
     /// </summary>
     public static bool MayBeReplaced(NodeTable known)

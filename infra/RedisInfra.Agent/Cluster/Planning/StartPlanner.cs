@@ -190,7 +190,7 @@ public static class StartPlanner
         if (best is not null)
             awaited.Insert(0, best);
         if (!lacksData || awaited.Count == 0)
-            return new(NodeStep.Start, "this master can start, because no replica has more data");
+            return new(NodeStep.Start, "this master can start, because no replica is known to have more data");
 
         var reason = $"this master lacks data and waits for a replica to be promoted: {string.Join(' ', awaited)}";
         var advice = AgentAdvice.GiveUpAbsentMember("that replica");

@@ -69,7 +69,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         ServerKind.Member =>
             $"{ServerRules} +replicaof +failover +replconf +acl|users +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
-            + " +cluster|failover +cluster|saveconfig +cluster|setslot",
+            + " +cluster|failover +cluster|saveconfig +cluster|setslot +cluster|links",
         _ => ServerRules,
     };
 
@@ -132,6 +132,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 """,
             State.MemoryShare ?? "",
             Access.Settings,
+            // The agent lifts this fence when no replica can have replaced the server unnoticed.
+            Kind == ServerKind.Cluster ? $"{WriteFence.ReplicasSetting} {WriteFence.CutOff}" : "",
             Users,
         ];
         return string.Join('\n', lines);

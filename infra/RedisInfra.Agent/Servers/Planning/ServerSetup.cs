@@ -37,7 +37,7 @@ public sealed record ServerSetup(
     private bool IsMarked =>
         Title.Contains(StoppingMark, StringComparison.Ordinal) || Title.Contains(CutOffMark, StringComparison.Ordinal);
 
-    private bool IsFenced => Settings.GetValueOrDefault(WriteFence.ReplicasSetting) == $"{WriteFence.Closed}";
+    private bool IsFenced => WriteFence.IsAnyIn(Settings);
 
     private bool IsClusterMember => Settings.GetValueOrDefault("cluster-enabled") == "yes";
 
@@ -90,7 +90,7 @@ public sealed record ServerSetup(
     {
         // The agent sets it together with the process title.
         NoFailover => IsMarked || now.IsMarked,
-        // In a cluster, only a takeover sets it. In a Sentinel set, drains and updates do, too.
+        // In a cluster, only fences set it. In a Sentinel set, drains and updates do, too.
         WriteFence.ReplicasSetting => !now.IsClusterMember || IsFenced || now.IsFenced,
         _ when Defragmentation.Settings.ContainsKey(setting) =>
             Defragmentation.IsIn(Settings) || Defragmentation.IsIn(now.Settings),

@@ -56,6 +56,17 @@ public sealed class ShardRoleTests
     public void MayBeReplaced_OnlyWithoutReplicasAndMostMasters(bool mayBe, params string[] lines) =>
         Assert.Equal(mayBe, ShardRole.MayBeReplaced(Table(["s myself,master - 0", .. lines])));
 
+    [Theory]
+    [InlineData(true, "s myself,master - 0", "p")]
+    [InlineData(false, "s myself,master - 0", "o")]
+    [InlineData(false, "s myself,slave o", "p")]
+    public void MayHaveMissedElection_UntilAMasterHasHeardMostMasters(bool mayHave, string self, string heard)
+    {
+        var known = Table(self, "p slave s", "o master - 1", "q master - 2");
+
+        Assert.Equal(mayHave, ShardRole.MayHaveMissedElection(known, [NodeIds.Of(heard)]));
+    }
+
     /// <summary>A line has a letter for the id and the host, the flags, the master, and the slots.</summary>
     private static NodeTable Table(params string[] lines) => NodeTable.Parse(string.Join('\n', lines.Select(line =>
     {

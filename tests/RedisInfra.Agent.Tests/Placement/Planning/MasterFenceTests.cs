@@ -21,14 +21,11 @@ public sealed class MasterFenceTests
     private static readonly MemberReport s_master = s_replica with { Host = "m0", IsMaster = true, Upstream = null };
 
     [Theory]
-    [InlineData("", 4, FenceStep.Keep)]
-    [InlineData("", 5, FenceStep.Close)]
-    [InlineData("m1 s0", 5, FenceStep.Close)]
-    [InlineData("m1 m2", 60, FenceStep.Open)]
-    [InlineData("s0 s1", 60, FenceStep.Keep)]
-    public void Next_DependsOnWhoWasReached(string contacts, int seconds, FenceStep step)
+    [InlineData(4, FenceStep.Keep)]
+    [InlineData(5, FenceStep.Close)]
+    public void Next_WhenOnlyAgentsAnswer_ClosesAfterDownAfter(int seconds, FenceStep step)
     {
-        var set = Set(s_master) with { Contacts = contacts.Split(' ') };
+        var set = Set(s_master, s_replica, s_replica with { Host = "m2" }) with { Contacts = ["s0", "s1"] };
 
         Assert.Equal(step, MasterFence.Next(s_master, set, TimeSpan.FromSeconds(seconds)));
     }
@@ -42,22 +39,24 @@ public sealed class MasterFenceTests
         var other = Sentinel("s2") with { Term = new(8, named), IsPromoting = isPromoting };
         var set = Set(s_master) with { Sentinels = [Sentinel("s0"), Sentinel("s1"), other] };
 
-        Assert.Equal(step, MasterFence.Next(s_master, set, TimeSpan.Zero));
+        Assert.Equal(step, MasterFence.Next(s_master with { InSync = ["m1", "m2"] }, set, TimeSpan.Zero));
     }
 
     [Theory]
-    [InlineData("m1", FenceStep.Close)]
-    [InlineData("m1 m2", FenceStep.Open)]
-    public void Next_WhenMostSentinelsMissTheMaster_ClosesUnlessAllReplicasAreInSync(string inSync, FenceStep step)
+    [InlineData("", false, 4.0)]
+    [InlineData("", true, null)]
+    [InlineData("m1", true, 4.0)]
+    [InlineData("m1 m2", true, 2.0)]
+    public void ProofAge_IsThatOfAllReplicas_OrOfMostSentinels(string inSync, bool wasInterrupted, double? seconds)
     {
-        var master = s_master with { InSync = inSync.Split(' ') };
-        var set = Set(master) with
-        {
-            Contacts = ["m1", "m2"],
-            Sentinels = [Sentinel("s0") with { IsMasterDown = true }, Sentinel("s1") with { IsMasterDown = true }],
-        };
+        var master = s_master with { InSync = inSync.Split(' ', StringSplitOptions.RemoveEmptyEntries) };
+        var set = Set(master) with { Witnesses = [Heard("s0", 0), Heard("s1", 3_000), Heard("s2", 9_000)] };
 
-        Assert.Equal(step, MasterFence.Next(master, set, TimeSpan.Zero));
+        Assert.Equal(seconds, MasterFence.ProofAge(master, set)?.TotalSeconds);
+
+        Witness Heard(string host, int silenceMs) => new(
+            host, Sentinel(host) with { SilenceMs = silenceMs, WasInterrupted = wasInterrupted },
+            TimeSpan.FromSeconds(1));
     }
 
     [Theory]
