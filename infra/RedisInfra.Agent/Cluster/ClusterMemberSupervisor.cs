@@ -282,7 +282,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         ]);
         if (replies[0].IsError)
             return false;
-        var info = InfoText.Parse(replies[0].Text);
+        var info = InfoText.Parse(replies[2].IsError ? replies[0].Text : $"{replies[0].Text}\n{replies[2].Text}");
         _state = _state with { LastPosition = MasterPosition.From(info) };
         RejoinOnce();
         await ReviewFenceAsync();

@@ -40,7 +40,7 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
         ShardAtStart = [.. known.ShardPeers.Select(peer => peer.Id)],
     };
 
-    /// <param name="replication">The server's answer to INFO replication.</param>
+    /// <param name="replication">The server's answers to INFO replication and to CLUSTER INFO.</param>
     /// <param name="awaitsRole">Whether the member is new. An update needs it ready before it makes it a copy.</param>
     /// <returns>Whether the link was lost less than a second ago.</returns>
     public async Task<bool> StepAsync(InfoText replication, bool awaitsRole)
@@ -57,8 +57,22 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
                 await FollowAsync(master, "its master has another address");
         }
 
-        _state = _state with { Problem = roleProblem ?? linkProblem };
+        _state = _state with { Problem = roleProblem ?? linkProblem ?? await FindStaleViewAsync(replication) };
         return _state.LinkLostAt is { } lostAt && _pod.Time.GetElapsedTime(lostAt) < TimeSpan.FromSeconds(1);
+    }
+
+    /// <summary>While its master is down too, a replica isn't the problem, and must not hold up a repair.</summary>
+    private async Task<string?> FindStaleViewAsync(InfoText replica)
+    {
+        var pingSeconds = files.Access.PingSeconds;
+        if (!ReplicaLink.IsCurrent(replica, pingSeconds) || ReplicaLink.CanReplaceMaster(replica, pingSeconds))
+            return null;
+
+        var known = await server.ReadNodesAsync();
+        if (known.Find(known.Self?.Master) is not { } master)
+            return null;
+        var answer = await peers.QueryAsync(files.Cluster.Names.HostOf(master), s_answerTimeout);
+        return answer is { IsClusterUp: false } ? null : "it regards the cluster as down, and its master doesn't";
     }
 
     private string? ObserveLink(InfoText replication)

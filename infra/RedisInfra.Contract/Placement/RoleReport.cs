@@ -34,10 +34,9 @@ public sealed record RoleReport(string Id, string? MasterId, int Slots, KeySampl
         var isMaster = info.Text("role") == "master";
         var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
         var keys = new KeySample(info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
-        var hasLink = isMaster || ReplicaLink.IsCurrent(info, pingSeconds);
         return new(self.Id.Value, self.Master?.Value, self.Slots.Count, keys)
         {
-            IsConnected = hasLink && info.Text("cluster_state") == "ok",
+            IsConnected = isMaster ? ReplicaLink.IsClusterUp(info) : ReplicaLink.CanReplaceMaster(info, pingSeconds),
             IsMovingSlots = self.HasOpenSlots || AtomicMigrationInfo.IsActive(info),
         };
     }

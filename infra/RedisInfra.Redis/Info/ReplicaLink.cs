@@ -35,6 +35,18 @@ public static class ReplicaLink
         replica.Text("master_link_status") == "up" && !IsStale(replica, pingSeconds);
 
     /// <summary>
+    /// Whether a replica of a Redis Cluster gets its master's writes, and would serve them as the master. After a
+    /// restart, it may regard another master as failed for twice the node timeout, and refuses all commands meanwhile.
+    /// </summary>
+    /// <param name="replica">The replica's answers to INFO replication and to CLUSTER INFO.</param>
+    /// <param name="pingSeconds">The master's <see cref="PingSetting"/>.</param>
+    public static bool CanReplaceMaster(InfoText replica, int pingSeconds) =>
+        IsCurrent(replica, pingSeconds) && IsClusterUp(replica);
+
+    /// <summary>Whether a member's answer to CLUSTER INFO says that it serves clients.</summary>
+    public static bool IsClusterUp(InfoText member) => member.Text("cluster_state") == "ok";
+
+    /// <summary>
     /// Whether a replica's link is up, although two pings in a row are overdue. Redis counts whole seconds, so the
     /// limit has one more second.
     /// </summary>

@@ -78,6 +78,9 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>Until then, the member's replication is far behind.</summary>
     public long SlowUntil { get; set; }
 
+    /// <summary>Until then, the member regards the master of another shard as failed.</summary>
+    public long DownUntil { get; set; }
+
     public int LoadingTime { get; set; }
 
     public bool IsCut => Now < CutUntil;
@@ -216,7 +219,8 @@ internal sealed class ShardMember : SimulatedPod
         ["PING"] => Files.IsFull ? Replies.Error("MISCONF Errors writing to the disk") : Replies.Ok,
         ["CLUSTER", "NODES"] => RespValue.Bulk(Claim is null ? "" : _world.NodesOf(this, Claim)),
         ["CLUSTER", "INFO"] => RespValue.Bulk(
-            $"cluster_current_epoch:{Claim?.Epoch}\ncluster_stats_messages_mfstart_sent:{_switchoverRequests}"),
+            $"cluster_state:{(Now < DownUntil ? "fail" : "ok")}\n"
+            + $"cluster_current_epoch:{Claim?.Epoch}\ncluster_stats_messages_mfstart_sent:{_switchoverRequests}"),
         ["CLUSTER", "LINKS"] => LinksFrom(_hasHeardOthers ? _world.OtherMasterIds : []),
         ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
         ["CLUSTER", "REPLICATE", _] => Ok(() => IsStray = false),

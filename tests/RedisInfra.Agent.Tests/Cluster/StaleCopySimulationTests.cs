@@ -22,6 +22,21 @@ public sealed class StaleCopySimulationTests
         Seeds.OneFailsWith("writes are lost", seed => Drain(new(seed) { Deception = deception }));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Drain_TheReplicasRegardTheClusterAsDown_WaitsUnlessItIsDown(bool isDown) => Seeds.AllPass(0, 5, seed =>
+    {
+        var world = new ShardWorld(seed);
+        var master = CutReplicasOff(world, duration: 0);
+        foreach (var member in world.Members.Where(member => isDown || member != master))
+            member.DownUntil = world.Now + 30_000;
+
+        world.Pass(3_000);
+
+        Assert.Equal(isDown, world.TryEvict(master));
+    });
+
     [Fact]
     public void Master_IsEvictedRightAfterACut_TakesNoMoreWrites() => Seeds.AllPass(0, Count, seed =>
     {

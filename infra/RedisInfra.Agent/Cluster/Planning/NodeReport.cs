@@ -30,6 +30,12 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>Whether the member is a replica whose link is up, and that has heard its master recently.</summary>
     public bool IsLinkUp { get; init; }
 
+    /// <inheritdoc cref="ReplicaLink.CanReplaceMaster" path="/summary"/>
+    public bool CanReplaceMaster { get; init; }
+
+    /// <inheritdoc cref="ReplicaLink.IsClusterUp"/>
+    public bool IsClusterUp { get; init; }
+
     /// <summary>Whether the member is a replica that hasn't had a link since its start.</summary>
     public bool HasRestarted { get; init; }
 
@@ -57,6 +63,8 @@ public sealed record NodeReport(NodeTable? Nodes)
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
+            CanReplaceMaster = ReplicaLink.CanReplaceMaster(info, pingSeconds),
+            IsClusterUp = ReplicaLink.IsClusterUp(info),
             HasRestarted = ReplicaLink.WasNeverUp(info),
         };
 

@@ -47,8 +47,12 @@ public static class SwitchoverPlanner
         }
 
         var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
-        if (current.MaxBy(host => (!answers[host].WasJustElected, answers[host].Offset)) is not { } best)
+        if (current.MaxBy(host => Rank(answers[host])) is not { } best)
             return AwaitReplicas(input, candidates);
+
+        // In the end, a replica that refuses commands for some seconds is better than a stop without a switchover.
+        if (!answers[best].CanReplaceMaster && !isOutOfTime)
+            return Wait($"the replica at {best} regards the cluster as down");
         if (answers[best].WasJustElected)
             return Wait($"Redis only elects the replica at {best} once in four node timeouts");
 
@@ -76,6 +80,9 @@ public static class SwitchoverPlanner
             return given.Age < NodeOrder.Timeout && (isPromoted || MayBeWilling(replica));
         }
     }
+
+    private static (bool, bool, long) Rank(NodeReport replica) =>
+        (!replica.WasJustElected, replica.CanReplaceMaster, replica.Offset);
 
     /// <summary>
     /// If a whole shard stops, its master takes writes until it shuts down, and then sends the last of them to the
