@@ -53,7 +53,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _peers = new ClusterPeers(Files);
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
         _roles = new RoleReporter(Files, Server);
-        _watch = new ClusterRoleWatch(Files, Server);
+        _watch = new ClusterRoleWatch(Files, Server, _peers);
         _responder = new ClusterResponder(
             Files, Server, _roles, _watch, () => _state.StatusWithoutServer,
             switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
@@ -100,7 +100,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     {
         Fence = _fence.Reason,
         MinReplicas = MinReplicas,
-        StalePromotionAt = _elections.StalePromotionAt,
         IsStopped = _state.StoppedAt is not null,
         IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
     };

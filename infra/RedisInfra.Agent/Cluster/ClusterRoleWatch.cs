@@ -10,12 +10,15 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Records the roles of a cluster's member, as <see cref="ClusterPromotion"/> explains them.</summary>
-internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
+internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server, ClusterPeers peers)
 {
     /// <summary>After this time, a request or an order can't be the cause of a promotion any more.</summary>
     private static readonly TimeSpan s_causeTimeout = NodeOrder.Timeout * 2;
 
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
+
     private readonly Pod _pod = files.Pod;
+    private readonly LostWriteWatch _writes = new(files.Pod);
     private ReceivedOrder? _received;
     private long? _askedMasterAt;
     private (ServerProcess? Process, long At)? _election;
@@ -28,7 +31,7 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
 
     public void NoteOrder(FailoverOrder order) => _received = new(order, _pod.Time.GetTimestamp());
 
-    /// <param name="replication">The server's answer to INFO replication.</param>
+    /// <param name="replication">The server's answer to INFO replication and persistence.</param>
     /// <param name="cluster">The server's answer to CLUSTER INFO, which was sent after that INFO.</param>
     public async Task StepAsync(InfoText replication, InfoText cluster)
     {
@@ -59,6 +62,24 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
         if (!IsRecent(_askedMasterAt))
             RecordFailedRequest();
         _lastStepAt = _pod.Time.GetTimestamp();
+        await WatchWritesAsync(replication);
+    }
+
+    private async Task WatchWritesAsync(InfoText info)
+    {
+        if (info.Text("role") == "master")
+        {
+            _writes.NoteMaster(new(
+                info.Text("master_replid"), info.Number("master_repl_offset"),
+                info.Number("rdb_changes_since_last_save")));
+        }
+        else if (_writes.HasWrites && ReplicaLink.IsCurrent(info, files.Access.PingSeconds))
+        {
+            var nodes = await server.ReadNodesAsync();
+            var host = nodes.Find(nodes.Self?.Master) is { } master ? files.Cluster.Names.HostOf(master) : null;
+            if (host is not null && await peers.QueryAsync(host, s_answerTimeout) is { Previous: var previous })
+                _writes.NoteSuccessor(host, previous.Id, previous.Offset);
+        }
     }
 
     /// <summary>Ends the request for a switchover, if there is a request that no promotion has followed.</summary>

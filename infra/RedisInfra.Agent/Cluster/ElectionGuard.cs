@@ -1,7 +1,6 @@
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
-using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Cluster;
@@ -13,13 +12,9 @@ namespace RedisInfra.Agent.Cluster;
 internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
 {
     private readonly Pod _pod = files.Pod;
-    private readonly PromotionWatch _promotions = new(files.Pod);
 
     /// <summary>The delay as the server's settings have it; null if they haven't been checked.</summary>
     private ElectionDelay? _delay;
-
-    /// <inheritdoc cref="HealthReport.StalePromotionAt"/>
-    public DateTimeOffset? StalePromotionAt => _promotions.StalePromotionAt;
 
     private long NowMs => _pod.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -42,10 +37,6 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         _delay ??= await ReadDelayAsync();
         var isMaster = replication.Text("role") == "master";
         var isCurrent = isMaster || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
-        if (isMaster)
-            _promotions.NoteMaster();
-        else
-            _promotions.NoteReplica(isCurrent, isCutOff: _delay.IsOn);
         if (isCurrent && !_delay.IsOn)
         {
             _delay = ElectionDelay.None;

@@ -28,6 +28,10 @@ internal sealed class EventRecorder(TimeProvider time, IDecisionLog output) : ID
 
     public DateTimeOffset? MasterSince => Role is { Role: ServingRole.Master } role ? role.Since : null;
 
+    /// <inheritdoc cref="Contract.Pods.HealthReport.LostWrites"/>
+    public PodEvent? LostWrites => History.Events.LastOrDefault(
+        entry => entry.Name == EventNames.LostWrites && time.GetUtcNow() - entry.Time < TimeSpan.FromDays(1));
+
     public void Write(string decision, string reason, IReadOnlyList<Diagnostic>? diagnostics = null)
     {
         output.Write(decision, reason, diagnostics);

@@ -35,7 +35,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly SetPeers _peers;
     private readonly MemberFence _fence;
     private readonly ClientLockout _lockout;
-    private readonly PromotionWatch _promotions;
+    private readonly LostWriteWatch _writes;
     private State _state;
 
     public SetMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Member, planner)
@@ -52,7 +52,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning);
         _fence = new MemberFence(Files, Server);
         _lockout = new ClientLockout(Files, Server);
-        _promotions = new PromotionWatch(pod);
+        _writes = new LostWriteWatch(pod);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
     }
 
@@ -101,7 +101,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         Fence = _fence.Reason,
         MissingQuorum = _state.MissingQuorum,
         MinReplicas = MinReplicas,
-        StalePromotionAt = _promotions.StalePromotionAt,
     };
 
     protected override async Task<EndPoint?> FindMasterAgentAsync()
@@ -223,6 +222,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         var isSteadyMaster = isRunning && self is { IsMaster: true, IsSwitchingOver: false };
         if (isRunning && (self.IsMaster || self.IsLinkUp))
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
+        if (isRunning && self.IsMaster)
+            _writes.NoteMaster(new(self.ReplicationId!, self.Offset, self.Changes));
         if (self.IsLinkStale)
             _state = _state with { LinkedAt = null };
         if (isSteadyMaster && _state.Successor is { } successor)
@@ -241,10 +242,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         if (SetPromotion.Explain(Pod.Events.Role, self, set, _state.LastSeen) is { } change)
             Pod.Events.NoteRole(change);
         _state = _state with { LastSeen = set };
-        if (self.IsMaster)
-            _promotions.NoteMaster();
-        else
-            _promotions.NoteReplica(self.IsLinkUp, MemberPlanner.IsCutOff(self, set));
+        if (self.IsLinkUp && set.Master is { } master)
+            _writes.NoteSuccessor(master.Host, master.PreviousId, master.PreviousOffset);
     }
 
     private TimeSpan QueryIntervalFor(MemberReport self)

@@ -70,6 +70,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         return report with
         {
             HasLostFiles = volume is { Disk: not null } && HasLostFiles(info),
+            LostWrites = _pod.Events.LostWrites,
             LoweredLimit = FindLoweredLimit(),
             PingSeconds = files.Access.PingSeconds,
             Disk = volume.Disk,

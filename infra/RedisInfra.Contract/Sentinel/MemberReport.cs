@@ -49,6 +49,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>The member's replication offset. It starts at 0 after an AOF was loaded.</summary>
     public long Offset { get; init; }
 
+    /// <summary>The member's rdb_changes_since_last_save.</summary>
+    public long Changes { get; init; }
+
     /// <summary>The replication id that a master had before its promotion (master_replid2).</summary>
     public string? PreviousId { get; init; }
 
@@ -98,6 +101,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             Contents = Rank(info.Contents),
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number("master_repl_offset"),
+            Changes = info.Number("rdb_changes_since_last_save"),
             PreviousId = info.Text("master_replid2"),
             PreviousOffset = info.Number("second_repl_offset") - 1,
             Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],

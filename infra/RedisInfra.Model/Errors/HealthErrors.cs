@@ -261,12 +261,11 @@ public static class HealthErrors
         Remedy: "Declare more memory, together with a maxMemoryPercent that keeps maxmemory as it is: see "
             + "docs/explanation/memory.md#what-the-guard-cant-do.");
 
-    public static readonly DiagnosticDescriptor StaleReplicaPromoted = new(
+    public static readonly DiagnosticDescriptor WritesLost = new(
         "RI4955",
-        Text: "A replica was cut off, and became the master before it had caught up.",
-        Cause: "If its former master took writes after the cut, they are lost.",
-        Remedy: "Check your application's data from the time between the cut and the promotion. The log of the "
-            + "pod's container agent shows when the replica lost its master.",
+        Text: "A former master has discarded writes that its successor never got.",
+        Cause: "",
+        Remedy: "Check your application's data from that time. `redisinfra events` shows the failover.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ProxyDisconnected = new(

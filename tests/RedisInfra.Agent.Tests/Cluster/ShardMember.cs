@@ -235,7 +235,8 @@ internal sealed class ShardMember : SimulatedPod
     {
         var replicas = _world.Members.Where(member => member.IsConnected && member.Upstream == this)
             .Select((replica, index) => $"slave{index}:ip={replica.Ip},state=online,lag={replica.SilentSeconds}\n");
-        return $"role:master\nmaster_repl_offset:{_offset}\n{string.Concat(replicas)}";
+        return $"role:master\nmaster_repl_offset:{_offset}\nrdb_changes_since_last_save:{Data.Count}\n"
+            + string.Concat(replicas);
     }
 
     private string ReplicaInfo() => $"""

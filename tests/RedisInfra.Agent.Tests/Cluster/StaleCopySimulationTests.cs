@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Cluster;
 
@@ -102,23 +103,22 @@ public sealed class StaleCopySimulationTests
     });
 
     [Theory]
-    [InlineData(0, false)]
-    [InlineData(30_000, true)]
-    public void Master_Dies_ItsSuccessorSaysWhetherItWasCutOff(int cutFor, bool isStale) =>
-        Seeds.AllPass(0, Count, seed =>
-        {
-            List<string> log = [];
-            var world = new ShardWorld(seed) { Trace = log.Add };
-            var master = CutReplicasOff(world, cutFor);
-            world.Pass(UnreadyAfter);
-            log.Clear();
+    [InlineData(false)]
+    [InlineData(true)]
+    public void FormerMaster_ReportsLostWrites_OnlyIfItWasCutOff(bool isCutOff) => Seeds.AllPass(0, Count, seed =>
+    {
+        List<string> log = [];
+        var world = new ShardWorld(seed) { Trace = log.Add };
+        var master = CutReplicasOff(world, duration: 0);
 
-            master.Replace(downFor: 1_000_000);
-            world.Pass(cutFor + world.NodeTimeout + 15_000);
+        if (isCutOff)
+            master.CutUntil = world.Now + 40_000;
+        else
+            world.Call(master, new AgentCall.SwitchOver(null));
+        world.Pass(60_000);
 
-            var report = $"agent of {world.Master!.Host}: stale-promotion";
-            Assert.Equal(isStale, log.Any(line => line.Contains(report)));
-        });
+        Assert.Equal(isCutOff ? 1 : 0, log.Count(line => line.Contains($"agent of {master.Host}: lost-writes")));
+    });
 
     [Theory]
     [InlineData(false)]

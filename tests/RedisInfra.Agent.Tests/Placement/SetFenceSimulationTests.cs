@@ -189,24 +189,26 @@ public sealed class SetFenceSimulationTests
         });
 
     [Theory]
-    [InlineData(0, false)]
-    [InlineData(20_000, true)]
-    public void Master_Dies_ItsSuccessorSaysWhetherItWasCutOff(int cutFor, bool isStale) => Seeds.AllPass(0, 10, seed =>
+    [InlineData(false)]
+    [InlineData(true)]
+    public void FormerMaster_ReportsLostWrites_OnlyIfItWasCutOff(bool isCutOff) => Seeds.AllPass(0, 10, seed =>
     {
         List<string> log = [];
         var world = Start(seed, log.Add);
         world.MayFence = true;
         world.MayLoseWrites = true;
         var master = world.Master!;
-        foreach (var replica in world.Members.Except([master]))
-            world.CutOff(replica, cutFor);
-        world.Pass(cutFor * 3 / 4);
+        world.ConnectedMember = master;
 
-        master.Replace(downFor: 1_000_000);
-        world.Pass(60_000);
+        if (isCutOff)
+            world.CutOff(master, 30_000);
+        else
+            world.Call(master, new AgentCall.SwitchOver(null));
+        world.Pass(30_000);
+        world.Recover();
+        world.Pass(2_000);
 
-        var report = $"agent of {world.Master!.Host}: stale-promotion";
-        Assert.Equal(isStale, log.Any(line => line.Contains(report)));
+        Assert.Equal(isCutOff ? 1 : 0, log.Count(line => line.Contains($"agent of {master.Host}: lost-writes")));
     });
 
     private static SetWorld Start(int seed, Action<string>? trace = null)

@@ -168,7 +168,8 @@ internal sealed class SetMember : SimulatedPod
 
     protected override string Info(string section) => section switch
     {
-        "persistence" => $"loading:{(_isLoading ? 1 : 0)}\n" + (HasAof ? AofInfo : ""),
+        "persistence" => $"loading:{(_isLoading ? 1 : 0)}\n" + (HasAof ? AofInfo : "")
+            + $"rdb_changes_since_last_save:{Data}\n",
         "keyspace" when Data > 0 && !_isLoading => "db0:keys=1\n",
         "replication" => ReplicationInfo(),
         _ => "",

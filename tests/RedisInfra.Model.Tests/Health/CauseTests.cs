@@ -111,8 +111,8 @@ public sealed class CauseTests
         AssertReport(new HealthReport { RenamedCommands = "SLAVEOF" }, "RI4954 AtRisk", "SLAVEOF");
 
     [Fact]
-    public void Evaluate_StaleReplicaWasPromoted_IsANoteWithTheTime() => AssertReport(
-        new HealthReport { StalePromotionAt = DateTimeOffset.UnixEpoch }, "RI4955 Ok", "1970-01-01 00:00 UTC");
+    public void Evaluate_WritesWereLost_IsANoteWithTheAmount() => AssertReport(
+        new HealthReport { LostWrites = new(default, "lost-writes", "it has discarded 5 B") }, "RI4955 Ok", "5 B");
 
     [Fact]
     public void Evaluate_DiskIsFull_IsTheOnlyFinding() => AssertReport(

@@ -57,14 +57,6 @@ public static class MemberPlanner
         && set.LatestTerm != Term.None;
 
     /// <summary>
-    /// Whether a master may be taking writes that this replica doesn't get. After a start, a member has no link either,
-    /// but the election then waits for the member with the newest data.
-    /// </summary>
-    public static bool IsCutOff(MemberReport self, SentinelObservation set) =>
-        self is { HasJoined: true, IsLinkUp: false, IsSwitchingOver: false }
-        && (!set.HasQuorum || set.Master is not null);
-
-    /// <summary>
     /// Whether a member that has locked its clients out may listen again: it has stayed the master, or no Sentinel
     /// sends writers to it any more.
     /// </summary>

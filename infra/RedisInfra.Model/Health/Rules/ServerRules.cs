@@ -100,11 +100,10 @@ internal static class ServerRules
             yield return Risk(HealthErrors.CommandsRenamed, $"The Sentinel's rename-command differs for {commands}.");
 
         // This is only a note: the loss is over, and nothing that the user does would end the finding.
-        if (health.StalePromotionAt is { } promotedAt)
+        if (health.LostWrites is { } loss)
         {
-            var text = $"The replica was cut off, and became the master on {PodRules.Format(promotedAt)} before it "
-                + "had caught up.";
-            yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.StaleReplicaPromoted, text);
+            var text = $"A failover has lost writes: {loss.Reason}.";
+            yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.WritesLost, text);
         }
 
         foreach (var finding in MemoryGuardRules.Check(pod.Name, health))
