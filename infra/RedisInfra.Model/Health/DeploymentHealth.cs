@@ -83,7 +83,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     private static DeploymentHealth CheckPods(Declaration declaration, Observation observation)
     {
         var roster = new PodRoster(declaration, observation.Pods);
-        var causes = new PodRules(declaration, observation, roster).Check().ToList();
+        var causes = FindCauses(declaration, observation, roster);
         var faultyPods = causes.SelectMany(cause => cause.Subjects).ToHashSet();
         var uncheckedPods = causes.Where(cause => cause.Level == HealthLevel.Unknown)
             .SelectMany(cause => cause.Subjects).ToHashSet();
@@ -107,6 +107,15 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. placement.Findings,
         ];
         return placement with { Findings = findings };
+    }
+
+    /// <summary>A server that its peers can't reach comes first, because its replicas are unready for that.</summary>
+    private static List<Finding> FindCauses(Declaration declaration, Observation observation, PodRoster roster)
+    {
+        var ofPods = new PodRules(declaration, observation, roster).Check().ToList();
+        var working = roster.Declared.ExceptBy(ofPods.SelectMany(cause => cause.Subjects), pod => pod.Name);
+        var reachability = new ReachabilityRules(observation, [.. working]);
+        return [.. observation.Topologies.SelectMany(reachability.Check), .. ofPods];
     }
 
     private static DeploymentHealth CheckPlacement(Declaration declaration, Observation observation, PodRoster roster)

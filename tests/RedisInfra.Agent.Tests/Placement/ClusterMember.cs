@@ -6,6 +6,7 @@ using RedisInfra.Contract.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using static RedisInfra.Agent.Tests.Placement.ClusterWorld;
 
 namespace RedisInfra.Agent.Tests.Placement;
 
@@ -188,7 +189,7 @@ internal sealed class ClusterMember : SimulatedPod
     protected override RespValue? ExecuteOwn(string[] words) => words switch
     {
         ["PING"] or ["CLIENT", "PAUSE", ..] or ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
-        ["CLUSTER", "LINKS"] => LinksFrom(_world.Members.Where(Talks).Select(ClusterWorld.IdOf)),
+        ["CLUSTER", "LINKS"] => LinksFrom(from other in _world.Members where Talks(other) select IdOf(other.Index)),
         ["CLUSTER", "NODES"] => RespValue.Bulk(_world.NodesOf(this)),
         ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_state:{(IsInMajority ? "ok" : "fail")}"),
         ["CLUSTER", "FAILOVER", ..] when IsMaster => Replies.Error("ERR You should send it to a replica"),

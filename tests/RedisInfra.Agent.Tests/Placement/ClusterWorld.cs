@@ -131,7 +131,7 @@ internal sealed class ClusterWorld : World
             _acknowledged[master.Shard] = master.Writes;
     }
 
-    private static string IdOf(int index) => $"{index + 1}".PadLeft(NodeId.Length, '0');
+    public static string IdOf(int index) => $"{index + 1}".PadLeft(NodeId.Length, '0');
 
     private int FirstSlotOf(int shard) => shard * SlotRange.SlotCount / Shards;
 

@@ -15,7 +15,7 @@ public sealed class SwitchoverPlannerTests
     private static readonly NodeReport s_master = Report(s_masterId, "master -", slots: " 0-99");
     private static readonly NodeReport s_promoted = Report(new('b', 40), "master -", slots: " 0-99");
     private static readonly NodeReport s_replica =
-        Report(new('c', 40), $"slave {s_masterId}", slots: "") with { IsLinkUp = true };
+        Report(new('c', 40), $"slave {s_masterId}", slots: "") with { IsLinkUp = true, CanReplaceMaster = true };
 
     [Fact]
     public void Next_TheReplicaIsPromotedBeforeTheMasterKnows_Waits()
@@ -46,6 +46,15 @@ public sealed class SwitchoverPlannerTests
 
         Assert.Equal(Second, Next(5, new() { [First] = elected, [Second] = s_replica }).Replica);
         Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = elected }).Step);
+    }
+
+    [Fact]
+    public void Next_TheReplicaRegardsTheClusterAsDown_OrdersAnotherOrWaits()
+    {
+        var down = s_replica with { CanReplaceMaster = false, Offset = 1 };
+
+        Assert.Equal(Second, Next(5, new() { [First] = down, [Second] = s_replica }).Replica);
+        Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = down }).Step);
     }
 
     [Fact]
