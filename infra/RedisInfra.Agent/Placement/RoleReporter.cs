@@ -57,9 +57,11 @@ internal sealed class RoleReporter(ServerFiles files, LocalServer server)
             return null;
 
         var zones = new ZoneTable(_pod.Files.Read(_pod.PathOf(ZonesFile)) ?? "");
+        var node = _pod.Variable(PodLayout.NodeName);
         var role = RoleReport.From(self, InfoText.Parse(info), files.Access.PingSeconds) with
         {
-            Place = zones.Find(_pod.Name, _pod.Variable(PodLayout.NodeName), _pod.Variable(PodLayout.PodZone)),
+            // A node whose zone is unknown counts as a zone of its own, so the masters are still spread over the nodes.
+            Place = zones.Find(_pod.Name, node, _pod.Variable(PodLayout.PodZone)) ?? new(node, Zone: null),
             Declines = status.Declines || status.HasDiskError,
         };
         var readyFor = _readySince is { } since ? _pod.Time.GetElapsedTime(since) : TimeSpan.Zero;

@@ -122,8 +122,8 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
         places = await places.WriteTableAsync(client, settings, limit.Token);
         if (places.Nodes is null && places.Unplaced.Any())
         {
-            var text = $"The zones of {Amounts.List(places.Unplaced)} are unknown, so only up spreads the masters, and "
-                + "only over nodes.";
+            var text = $"The zones of {Amounts.List(places.Unplaced)} are unknown, so the masters are only spread "
+                + "over nodes.";
             await log.WarnAsync(urn, PlacementErrors.ZonesUnknown.At(inputs.Where, text).ToString());
         }
 

@@ -37,6 +37,21 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
     public void Simulation_WhenHoldsAreForgotten_FindsTheSwitchover() =>
         FindsWithoutFile("although the roles are held", "roles-held-until");
 
+    [Fact]
+    public void Agents_WithUnknownZones_SpreadTheMastersOverTheNodes() => Seeds.AllPass(0, 30, seed =>
+    {
+        var world = new ClusterWorld(seed);
+        world.Members.ForEach(member => ClusterWorld.MountZones(member, nodes: []));
+        world.Recover();
+        Drain(world, world.Pick(world.Nodes));
+
+        var isSpread = world.PassUntil(() => world.IsAtRest && IsSafe(), 30 * Minute);
+
+        Assert.Equal(world.Referee.CouldBeSafe(FailureDomainKind.Node), isSpread);
+
+        bool IsSafe() => SpreadReferee.IsSafe(world.Masters, FailureDomainKind.Node);
+    });
+
     private static void FindsWithoutFile(string text, string name)
     {
         var deception = new Deception { File = file => file.Name == name ? null : file };
@@ -112,7 +127,7 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
     {
         var member = world.Pick(world.Members);
         var ordersBefore = world.Referee.Orders;
-        var kind = world.Between(0, 6);
+        var kind = world.Between(0, 5);
         world.Log($"obstacle {kind} at {member.Host} for {duration} ms");
         switch (kind)
         {
@@ -134,10 +149,6 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
                 world.Referee.Forbid("a slot is open", duration);
                 break;
             case 3:
-                ClusterWorld.MountZones(member, nodes: []);
-                world.Referee.Forbid("a zone is unknown", duration);
-                break;
-            case 4:
                 member.FlushedKeys = member.IsMaster ? 0 : member.Writes;
                 break;
             default:
@@ -161,7 +172,6 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
         {
             member.OtherClient = "name= user=default";
             member.HasOpenSlot = false;
-            ClusterWorld.MountZones(member, world.Nodes);
             if (member.FlushedKeys == 0)
                 continue;
 

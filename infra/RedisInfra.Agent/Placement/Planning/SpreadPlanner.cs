@@ -51,7 +51,6 @@ public static class SpreadPlanner
         { IsHeld: true } => $"an update, a backup or a command holds the roles at {host}",
         { IsLeaving: true } => $"{host} is about to stop",
         { Role.IsMovingSlots: true } => $"{host} moves slots",
-        { Role.Place: null } => $"the zone of {host} is unknown until the next up",
         _ when answer.View != view => $"{host} knows other roles or slots",
         _ when !answer.Role.IsConnected || answer.ReadyFor < s_calmTime => $"{host} hasn't been ready for long",
         _ => null,

@@ -109,7 +109,7 @@ public sealed class PlacementRules
             if ((cluster with { NeverPromoted = [], MinReplicasToWrite = 0 }).WhatIfFails(outage.Domain) is null)
                 return "Remove cluster-replica-no-failover from config, and run `redisinfra up`.";
             if (new PodGroup.RedisCluster(switched!.Shards).WhatIfFails(outage.Domain) is null)
-                return SwitchoverRemedy(switched);
+                return SwitchoverRemedy(cluster, switched);
         }
 
         return outage.Pods.All(pod => IsPinned(pod, outage.Domain))
@@ -117,14 +117,19 @@ public sealed class PlacementRules
             : HealthErrors.SinglePointOfFailure.Remedy;
     }
 
-    private string SwitchoverRemedy(MasterSpread switched)
+    private string SwitchoverRemedy(PodGroup.RedisCluster cluster, MasterSpread switched)
     {
         var replicas = Amounts.List(switched.Switchovers.Select(switchover => switchover.Replica.Name));
-        return _redundancy.SpreadsMasters
-            ? $"`redisinfra up` switches over to {replicas}, which loses nothing. Without it, the agents do that after "
-                + "some minutes."
-            : $"Switch over to {replicas} with `redisinfra switchover`, or remove spreadMasters: false and run "
+        if (!_redundancy.SpreadsMasters)
+        {
+            return $"Switch over to {replicas} with `redisinfra switchover`, or remove spreadMasters: false and run "
                 + "`redisinfra up`.";
+        }
+
+        // The agents always know their nodes, but may not know the zone of a node that has joined since the last up.
+        var remedy = $"`redisinfra up` switches over to {replicas}, which loses nothing.";
+        var hasCrowdedNode = new MasterSpread([.. cluster.Shards], []).Crowded(FailureDomainKind.Node).Any();
+        return hasCrowdedNode ? $"{remedy} Without it, the agents relieve the node after some minutes." : remedy;
     }
 
     private bool IsPinned(PlacedPod pod, FailureDomain domain) =>

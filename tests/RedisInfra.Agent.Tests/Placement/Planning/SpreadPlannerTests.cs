@@ -18,7 +18,6 @@ public sealed class SpreadPlannerTests
         ["holds the roles"] = report => report with { IsHeld = true },
         ["is about to stop"] = report => report with { IsLeaving = true },
         ["moves slots"] = report => report with { Role = report.Role with { IsMovingSlots = true } },
-        ["is unknown"] = report => report with { Role = report.Role with { Place = null } },
         ["knows other roles"] = report => report with { View = "another" },
         ["been ready"] = report => report with { ReadyFor = TimeSpan.FromSeconds(119) },
     };
