@@ -25,7 +25,7 @@ public sealed class RedisProgramTests
         Assert.Equal("orders.data.svc:6379", await OutputUtilities.GetValueAsync(endpoints["orders"]));
         var connections = (Dictionary<string, Output<string>>)outputs["connectionStrings"]!;
         Assert.Equal(
-            "orders.data.svc:6379,password=a-password-of-some-length",
+            "orders.data.svc:6379,keepAlive=10,password=a-password-of-some-length",
             await OutputUtilities.GetValueAsync(connections["orders"]));
         Assert.True(await Output.IsSecretAsync(connections["orders"]));
     }
@@ -132,7 +132,7 @@ public sealed class RedisProgramTests
         var connections = (Dictionary<string, Output<string>>)outputs["connectionStrings"]!;
         Assert.Equal(["carts", "session"], connections.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(
-            "session.default.svc:6379,password=a-password-of-some-length",
+            "session.default.svc:6379,keepAlive=10,password=a-password-of-some-length",
             await OutputUtilities.GetValueAsync(connections["session"]));
         Assert.Contains(resources, resource => resource.GetResourceName() == "session-server");
     }

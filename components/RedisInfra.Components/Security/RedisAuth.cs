@@ -15,6 +15,9 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <summary>The key of the password in the Secret.</summary>
     public const string Key = "password";
 
+    /// <summary>By default, an idle client or a subscriber only notices a dead node after more than a minute.</summary>
+    private const string KeepAliveOption = ",keepAlive=10";
+
     private const int PasswordLength = 32;
     private const int RevisionLength = 8;
 
@@ -46,7 +49,8 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     {
         var userOption = User is null ? "" : $",user={User}";
         var passwordOption = Password.Apply(password => password is "" ? "" : $",password={password}");
-        return Output.Tuple(endpoint, passwordOption).Apply(pair => $"{pair.Item1}{options}{userOption}{pair.Item2}");
+        return Output.Tuple(endpoint, passwordOption)
+            .Apply(pair => $"{pair.Item1}{options}{KeepAliveOption}{userOption}{pair.Item2}");
     }
 
     /// <summary>Generates a password, which never changes afterwards.</summary>

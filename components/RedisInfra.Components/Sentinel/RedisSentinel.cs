@@ -72,7 +72,7 @@ public sealed class RedisSentinel : RedisComponent
     public Output<string> MasterName { get; private set; } = null!;
 
     /// <summary>
-    /// The connection string through Sentinel: "host:port,serviceName=…,password=…". It is a secret.
+    /// The connection string through Sentinel: "host:port,serviceName=…,keepAlive=10,password=…". It is a secret.
     /// StackExchange.Redis uses the same password for the Sentinels, so members and Sentinels must have the same
     /// password.
     /// </summary>

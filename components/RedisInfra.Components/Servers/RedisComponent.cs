@@ -51,7 +51,9 @@ public abstract class RedisComponent : ComponentResource
     [Output("uri"), Secret]
     public Output<string> Uri { get; private set; } = null!;
 
-    /// <summary>The connection string for StackExchange.Redis: "host:port,password=…". It is a secret.</summary>
+    /// <summary>
+    /// The connection string for StackExchange.Redis: "host:port,keepAlive=10,password=…". It is a secret.
+    /// </summary>
     [Output("connectionString"), Secret]
     public Output<string> ConnectionString { get; private set; } = null!;
 

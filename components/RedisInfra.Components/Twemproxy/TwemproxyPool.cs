@@ -57,7 +57,7 @@ public sealed class TwemproxyPool : RedisComponent
     public Output<ImmutableDictionary<string, string>> Endpoints { get; private set; } = null!;
 
     /// <summary>
-    /// The connection strings for StackExchange.Redis, by pool: "host:port,proxy=Twemproxy,password=…". The map is
+    /// The connection strings for StackExchange.Redis, by pool: "host:port,proxy=Twemproxy,…". The map is
     /// a secret.
     /// </summary>
     [Output("connectionStrings"), Secret]

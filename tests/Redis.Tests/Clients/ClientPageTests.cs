@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.CodeAnalysis;
 using RedisInfra.Cli.Common;
+using static RedisInfra.Tests.ClientExample;
 
 namespace Redis.Tests.Clients;
 
@@ -32,9 +33,6 @@ public sealed class ClientPageTests : IDisposable
             assert redis.get(f"app:{i}") == b"Python"
         """;
 
-    private static readonly CodeBlock[] s_blocks =
-        [.. CodeBlock.Read(Path.Combine(Repository.Root, "docs", "how-to", "clients.md"))];
-
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
 
     public static TheoryData<string, bool> Topologies => new()
@@ -62,12 +60,6 @@ public sealed class ClientPageTests : IDisposable
 
         await RunAsync(servers, "-C", "/", python, "-c", Code("redis-py", topology) + PythonEnd);
         await RunInProcessAsync(servers, $"using System;\n{Code("StackExchange.Redis", topology)}{CSharpEnd}");
-    }
-
-    private static string Code(string client, string topology)
-    {
-        var blocks = s_blocks.Where(block => block.Section == client).ToList();
-        return blocks[0].Code + blocks.Skip(1).Single(block => block.Lead.Contains(topology)).Code;
     }
 
     private async Task RunAsync(BoundServers servers, params string[] command)

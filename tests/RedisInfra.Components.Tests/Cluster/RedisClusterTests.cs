@@ -83,7 +83,7 @@ public sealed class RedisClusterTests
         Assert.Equal(6, members.Length);
         Assert.Equal("cache-0-0.cache-nodes.data.svc.cluster.local:6379", members[0]);
         Assert.Equal(
-            $"cache.data.svc:6379,password={RecordingMocks.GeneratedPassword}",
+            $"cache.data.svc:6379,keepAlive=10,password={RecordingMocks.GeneratedPassword}",
             await OutputUtilities.GetValueAsync(cluster.ConnectionString));
         Assert.True(await Output.IsSecretAsync(cluster.ConnectionString));
         Assert.False(await Output.IsSecretAsync(cluster.Endpoint));

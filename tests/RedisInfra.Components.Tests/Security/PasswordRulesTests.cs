@@ -72,6 +72,6 @@ public sealed class PasswordRulesTests
             ((IReadOnlyDictionary<string, object>)secret.Inputs["users"]).Values,
             lines => Assert.StartsWith(
                 "user default ", Assert.Single($"{lines}".Split('\n'), line => line.Contains("nopass"))));
-        Assert.EndsWith(":26379,serviceName=mymaster", await Inputs.KnownAsync<string>(connection!));
+        Assert.EndsWith(":26379,serviceName=mymaster,keepAlive=10", await Inputs.KnownAsync<string>(connection!));
     }
 }

@@ -38,7 +38,8 @@ public sealed class ServiceBindingTests
         Assert.Equal($"rediss://app:{Escaped}2@cache.default.svc:6380", keys["uri"]);
         Assert.Equal("true", keys["ssl"]);
         Assert.Equal(
-            $"cache.default.svc:6380,ssl=true,checkCertificateRevocation=false,user=app,password={Password}2",
+            $"cache.default.svc:6380,ssl=true,checkCertificateRevocation=false,keepAlive=10,"
+            + $"user=app,password={Password}2",
             keys["connectionString"]);
     }
 

@@ -28,10 +28,10 @@ public sealed class ManifestTests
         Assert.Equal("cache-read.default.svc:6379", await OutputUtilities.GetValueAsync(with.ReadEndpoint));
         Assert.Equal("cache-sentinel.data.svc:26379", await OutputUtilities.GetValueAsync(without.Endpoint));
         Assert.Equal(
-            $"cache.default.svc:6379,password={Variants.GivenPassword}",
+            $"cache.default.svc:6379,keepAlive=10,password={Variants.GivenPassword}",
             await OutputUtilities.GetValueAsync(with.ConnectionString));
         Assert.Equal(
-            $"cache-sentinel.data.svc:26379,serviceName=cache,password={Variants.GivenPassword}",
+            $"cache-sentinel.data.svc:26379,serviceName=cache,keepAlive=10,password={Variants.GivenPassword}",
             await OutputUtilities.GetValueAsync(without.ConnectionString));
     }
 

@@ -101,7 +101,7 @@ public sealed class RedisStandaloneTests
 
         Assert.Equal("cache.default.svc:6379", await OutputUtilities.GetValueAsync(server.Endpoint));
         Assert.Equal(
-            $"cache.default.svc:6379,password={Variants.GivenPassword}",
+            $"cache.default.svc:6379,keepAlive=10,password={Variants.GivenPassword}",
             await OutputUtilities.GetValueAsync(server.ConnectionString));
         Assert.True(await Output.IsSecretAsync(server.ConnectionString));
         Assert.Equal("cache-auth", await OutputUtilities.GetValueAsync(server.AuthSecretName));

@@ -74,7 +74,8 @@ public sealed class TwemproxyPoolTests
         Assert.Equal("cache.data.svc:22122", endpoints["pages"]);
         var connections = await OutputUtilities.GetValueAsync(pool.ConnectionStrings);
         Assert.Equal(
-            $"cache.data.svc:22122,proxy=Twemproxy,password={RecordingMocks.GeneratedPassword}", connections["pages"]);
+            $"cache.data.svc:22122,proxy=Twemproxy,keepAlive=10,password={RecordingMocks.GeneratedPassword}",
+            connections["pages"]);
         Assert.True(await Output.IsSecretAsync(pool.ConnectionStrings));
         Assert.False(await Output.IsSecretAsync(pool.Endpoints));
         var shards = await OutputUtilities.GetValueAsync(pool.Shards);

@@ -118,7 +118,7 @@ spec:
 ---
 # PodFiles cache-binding
 files:
-  connectionString: cache.default.svc:6379,password=(the password)
+  connectionString: cache.default.svc:6379,keepAlive=10,password=(the password)
   host: cache.default.svc
   password: (the password)
   port: "6379"

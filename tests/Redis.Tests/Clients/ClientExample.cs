@@ -1,0 +1,18 @@
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Tests;
+
+/// <summary>The examples of docs/how-to/clients.md. Each leaves its client in the variable <c>redis</c>.</summary>
+internal static class ClientExample
+{
+    private static readonly CodeBlock[] s_blocks =
+        [.. CodeBlock.Read(Path.Combine(Repository.Root, "docs", "how-to", "clients.md"))];
+
+    /// <param name="library">The heading of a section.</param>
+    /// <param name="topology">The words before one of its blocks, such as "One address".</param>
+    public static string Code(string library, string topology)
+    {
+        var blocks = s_blocks.Where(block => block.Section == library).ToList();
+        return blocks[0].Code + blocks.Skip(1).Single(block => block.Lead.Contains(topology)).Code;
+    }
+}
