@@ -25,6 +25,8 @@ internal static class ClusterPreflight
         // All StatefulSets have the same size.
         var first = layout.Workloads[0];
         preflight.AddPlacement("members", first.Replicas, scope.PlacementOf(first.Shard));
+        if (first.Shard is not null)
+            preflight.AddMembers(first.Replicas, scope.PlacementOf(first.Shard));
         preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
         preflight.SpreadsMasters = args.SpreadMasters;
 

@@ -40,6 +40,7 @@ internal sealed class ClusterScope(
         {
             NeedsOwnDomain = true,
             Shard = shard,
+            RequirableKeys = shard is null ? null : RequirableKeys?.Members,
         };
 
     /// <summary>The metadata of an object of the cluster.</summary>

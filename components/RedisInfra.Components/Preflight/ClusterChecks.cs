@@ -50,9 +50,7 @@ internal static class ClusterChecks
         if (scope.AllowDataLoss is { } consent)
             args.AllowDataLoss = consent;
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
-        // Mocks of users' tests return no outputs.
-        scope.RequirableKeys = preflight.RequirableKeys.Apply(
-            keys => keys.IsDefault ? ImmutableArray<string>.Empty : keys);
+        scope.RequirableKeys = new(OrEmpty(preflight.RequirableKeys), OrEmpty(preflight.MemberKeys));
         if (nfs.Declare(preflight) is { } nfsCheck)
             scope.LaterChildrenWaitFor(nfsCheck);
 
@@ -71,6 +69,10 @@ internal static class ClusterChecks
             scope.Child(preflight, marker));
         scope.LaterChildrenWaitFor(check);
     }
+
+    /// <summary>Mocks of users' tests return no outputs.</summary>
+    private static Output<ImmutableArray<string>> OrEmpty(Output<ImmutableArray<string>> keys) =>
+        keys.Apply(known => known.IsDefault ? [] : known);
 
     /// <summary>
     /// Declares the health check, which depends on all other children, and so is deleted before them. The Kubernetes

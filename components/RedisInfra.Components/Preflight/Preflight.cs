@@ -16,6 +16,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
     [Output("requirableKeys")]
     public Output<ImmutableArray<string>> RequirableKeys { get; private set; } = null!;
 
+    /// <summary>The same for the members of a shard, a Sentinel set or an ensemble.</summary>
+    [Output("memberKeys")]
+    public Output<ImmutableArray<string>> MemberKeys { get; private set; } = null!;
+
     internal sealed class Args : ResourceArgs
     {
         [Input(SpecJson.InputName, required: true)]
@@ -35,6 +39,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         /// <summary>Set by the provider, so that other nodes cause an update. The output repeats it.</summary>
         [Input("requirableKeys")]
         public InputList<string>? RequirableKeys { get; }
+
+        /// <inheritdoc cref="RequirableKeys"/>
+        [Input("memberKeys")]
+        public InputList<string>? MemberKeys { get; }
 
         /// <summary>Set by the provider's check: the StatefulSets that the deployment had earlier.</summary>
         [Input("formerSets")]

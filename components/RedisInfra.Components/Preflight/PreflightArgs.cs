@@ -60,6 +60,9 @@ internal sealed class PreflightArgs : ResourceArgs
     [Input("sentinels")]
     public InputJson? Sentinels { get; set; }
 
+    [Input("members")]
+    public InputJson? Members { get; set; }
+
     [Input("nodePorts")]
     public InputList<JsonElement> NodePorts { get; } = new();
 

@@ -137,6 +137,13 @@ internal sealed class PreflightBuilder
             Needs.Sentinels = ToNeed("Sentinels", count, placement.Pod, new(Place.NodeLabel, IsEven: true));
     }
 
+    /// <summary>Asks the same for the members of a shard, a Sentinel set or an ensemble.</summary>
+    public void AddMembers(int count, Placement placement)
+    {
+        if (placement.AllowsRequirableKeys)
+            Needs.Members = ToNeed("members", count, placement.Pod, new(Place.NodeLabel, IsEven: true));
+    }
+
     /// <summary>Adds the Secret with the certificate, or the permissions for cert-manager, if declared.</summary>
     /// <param name="tls">The declared settings; null without TLS.</param>
     /// <param name="hosts">Names of a Service and of pods, without namespace and domain.</param>

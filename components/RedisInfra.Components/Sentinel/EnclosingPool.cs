@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -10,7 +9,7 @@ namespace RedisInfra.Components;
 /// <param name="Auth">The password of the pool's clients.</param>
 /// <param name="Credentials">The users of the pool's servers.</param>
 /// <param name="Proxies">The selector of the pool's proxies.</param>
-/// <param name="RequirableKeys">The node labels over which Sentinels must be spread.</param>
+/// <param name="RequirableKeys">The node labels over which pods must be spread.</param>
 internal sealed record EnclosingPool(
     Resource Component, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials,
-    Dictionary<string, string> Proxies, Output<ImmutableArray<string>>? RequirableKeys);
+    Dictionary<string, string> Proxies, RequirableKeys? RequirableKeys);

@@ -61,6 +61,7 @@ internal static class RedisSentinelPreflight
         preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);
         preflight.AddPlacement("members", scope.Spec.Members, scope.PlacementOf(members));
         preflight.AddPlacement("Sentinels", scope.Spec.Sentinels, scope.PlacementOf(sentinels));
+        preflight.AddMembers(scope.Spec.Members, scope.PlacementOf(members));
         preflight.AddSentinels(scope.Spec.Sentinels, scope.PlacementOf(sentinels));
     }
 

@@ -63,7 +63,8 @@ internal static class SentinelWorkloads
         {
             HasMemoryGuard = ServerConfig.IsGuarded(args),
         };
-        var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args, scope.Data);
+        var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys?.Members };
+        var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, placement, config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin, SystemUser.Replica));
         var podLabels = new Dictionary<string, string>(labels);
         if (args.Pool is { } pool)
@@ -103,7 +104,7 @@ internal static class SentinelWorkloads
             SecurityContext = ContainerBuilder.Restricted(),
         };
         var pod = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
-        var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys };
+        var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys?.Sentinels };
         var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, placement, config, sentinel);
         spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(

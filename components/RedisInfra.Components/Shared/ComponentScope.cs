@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
@@ -66,8 +65,8 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         set;
     }
 
-    /// <summary>The node labels over which Sentinels must be spread; null if the component has no preflight.</summary>
-    public Output<ImmutableArray<string>>? RequirableKeys { get; set; }
+    /// <summary>The node labels over which pods must be spread; null if the component has no preflight.</summary>
+    public RequirableKeys? RequirableKeys { get; set; }
 
     /// <summary>The backups that are taken before the component or one of its pools is deleted.</summary>
     public IReadOnlyList<FinalBackup> FinalBackups { get; set; } = [];

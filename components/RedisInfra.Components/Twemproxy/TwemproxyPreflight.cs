@@ -49,6 +49,7 @@ internal static class TwemproxyPreflight
             return;
         }
 
+        preflight.AddMembers(1 + scope.Layout.Rings.Max(other => other.Spec.Replicas), placement);
         preflight.AddSentinels(ReplicatedShards.Sentinels, placement);
         foreach (var shard in ring.Shards)
         {

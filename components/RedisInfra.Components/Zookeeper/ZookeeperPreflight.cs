@@ -29,6 +29,7 @@ internal static class ZookeeperPreflight
         preflight.AddGroup(new(GroupKind.Ensemble, scope.Name, Shards: 1, spec.Servers));
         preflight.AddStatefulSet(scope.Name, spec.Servers);
         preflight.AddPlacement("servers", spec.Servers, scope.Placement);
+        preflight.AddMembers(spec.Servers, scope.Placement);
 
         preflight.AddCertificate(args.Tls, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
         preflight.MustApplyAndAwait("apps", "statefulsets");

@@ -45,7 +45,8 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
             Set = (scope.Spec.EnsembleName, scope.Domain),
             Folders = [(PodLayout.Founded, founded, PodLayout.FoundedFolder)],
         };
-        var spec = pod.Spec(ZookeeperDefaults.GraceSeconds, scope.Placement, config, Container(scope), scope.Volumes);
+        var placement = scope.Placement with { RequirableKeys = scope.RequirableKeys?.Members };
+        var spec = pod.Spec(ZookeeperDefaults.GraceSeconds, placement, config, Container(scope), scope.Volumes);
         spec.Volumes.Add(Access(scope, tls));
         var labels = scope.LabelsOf(Labels.ZookeeperComponent);
         var template = PodBuilder.Template(args.Pod, labels, config.Annotations(passwordRevision), spec);

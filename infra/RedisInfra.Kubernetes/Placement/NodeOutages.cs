@@ -153,6 +153,14 @@ public sealed class NodeOutages
         }
     }
 
+    /// <summary>Whether a pod is pending, and a required spread rules some of the nodes out.</summary>
+    public static bool IsKeptApart(V1Pod pod)
+    {
+        var message = pod.Condition("PodScheduled")?.Message ?? "";
+        return message.Contains("topology spread constraints", StringComparison.Ordinal)
+            || message.Contains("anti-affinity rules", StringComparison.Ordinal);
+    }
+
     private async Task<AbsentPod?> CheckPendingAsync(V1Pod pod, NodeList nodes, CancellationToken cancellationToken)
     {
         var absent = await CheckVolumesAsync(pod, nodes, cancellationToken) ?? CheckSpread(pod, nodes);
@@ -168,10 +176,7 @@ public sealed class NodeOutages
     /// </summary>
     private static AbsentPod? CheckSpread(V1Pod pod, NodeList nodes)
     {
-        var message = pod.Condition("PodScheduled")?.Message ?? "";
-        var isKeptApart = message.Contains("topology spread constraints", StringComparison.Ordinal)
-            || message.Contains("anti-affinity rules", StringComparison.Ordinal);
-        if (!isKeptApart || StuckPods.SetOf(pod) is null)
+        if (!IsKeptApart(pod) || StuckPods.SetOf(pod) is null)
             return null;
         return nodes.AwaitedBy(pod.Spec).FirstOrDefault() is { } node
             ? Describe(pod, node, Absence.SpreadNeedsNode)

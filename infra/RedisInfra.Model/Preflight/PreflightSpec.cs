@@ -67,6 +67,9 @@ public record PreflightSpec
     /// <summary>The Sentinels of a set, whose spread is required if the nodes allow it; otherwise null.</summary>
     public SpreadNeed? Sentinels { get; init; }
 
+    /// <summary>The same for the largest group of servers that have copies of the same data.</summary>
+    public SpreadNeed? Members { get; init; }
+
     /// <summary>The node ports that must be free.</summary>
     public ImmutableArray<NodePortNeed> NodePorts { get; init; } = [];
 

@@ -1,6 +1,11 @@
+using k8s.Models;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
@@ -8,31 +13,60 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// The input in which the check of a Preflight records the decision of <see cref="SentinelSpread"/>. Every run reads
-/// the nodes again, so the next update follows a Kubernetes cluster that has grown or shrunk.
+/// The inputs in which the check of a Preflight records the decisions of <see cref="EvenSpread"/>. Every run reads the
+/// nodes again, so the Sentinels follow a Kubernetes cluster that has grown or shrunk. A change restarts the pods, so
+/// servers with data only get their rule when they are created, and keep it for as long as they can.
 /// </summary>
 internal static class RequirableKeys
 {
-    private const string Name = "requirableKeys";
+    private const string OfSentinels = "requirableKeys";
+    private const string OfMembers = "memberKeys";
 
-    /// <summary>The new inputs with the keys; unchanged if there are no Sentinels, or an input is unknown.</summary>
+    /// <summary>The new inputs with the keys; unchanged if there are no such pods, or an input is unknown.</summary>
     public static async Task<PropertyBag> AddAsync(
         ProviderEnvironment environment, PropertyBag oldInputs, PropertyBag newInputs,
         CancellationToken cancellationToken)
     {
         var needs = DeploymentNeeds.From(newInputs);
-        if (needs is not { Sentinels: { } sentinels, Kubernetes: { Namespace.Length: > 0 } settings })
+        if (needs.Kubernetes is not { Namespace.Length: > 0 } settings || (needs.Sentinels ?? needs.Members) is null)
             return newInputs;
 
-        // Another rule would restart the Sentinels, so every update would be refused while a pod is absent.
-        var required = oldInputs.Read<string[]>(Name) ?? [];
-        if (await HasAbsentPodsAsync(environment, settings, oldInputs, cancellationToken))
-            return newInputs.SetItem(Name, PropertyValues.Texts(required));
+        // The rules stay without an answer, or users with different permissions would restart the pods in turn. They
+        // also stay while a pod is absent, because every update that restarts pods would be refused.
+        var ofSentinels = oldInputs.Read<string[]>(OfSentinels) ?? [];
+        var ofMembers = oldInputs.Read<string[]>(OfMembers) ?? [];
+        if (!await HasAbsentPodsAsync(environment, settings, oldInputs, cancellationToken)
+            && await environment.AskAsync(settings, Timeouts.Read, ReadAsync, cancellationToken) is var (nodes, pods))
+        {
+            ofSentinels = needs.Sentinels is { } sentinels ? [.. SpreadOf(sentinels).RequirableKeys(ofSentinels)] : [];
+            ofMembers = needs.Members is { } members ? [.. KeysOf(SpreadOf(members))] : [];
 
-        // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
-        var nodes = await environment.AskAsync(
-            settings, Timeouts.Read, (client, deadline) => client.ReadNodesAsync(deadline), cancellationToken);
-        return newInputs.SetItem(Name, PropertyValues.Texts(Find(nodes, sentinels, required)));
+            EvenSpread SpreadOf(SpreadNeed need) => new(need.Count, nodes.UsableBy(need), nodes.SelectedBy(need));
+
+            IEnumerable<string> KeysOf(EvenSpread spread) => spread.RequirableKeys(ofMembers)
+                .Where(key => oldInputs.IsEmpty || ofMembers.Contains(key))
+                .Where(key => AllowsMembers(spread, key, nodes, pods));
+        }
+
+        return newInputs.SetItem(OfSentinels, PropertyValues.Texts(ofSentinels))
+            .SetItem(OfMembers, PropertyValues.Texts(ofMembers));
+
+        async Task<Placed?> ReadAsync(IKubeClient client, CancellationToken deadline) =>
+            await client.ReadNodesAsync(deadline) is { } all
+                ? new(all, await client.ListAsync<V1Pod>(needs.OwnPods, deadline))
+                : null;
+    }
+
+    /// <summary>Whether the rule neither keeps a server from starting now, nor would after its next restart.</summary>
+    private static bool AllowsMembers(EvenSpread spread, string key, NodeList nodes, IReadOnlyList<V1Pod> pods)
+    {
+        var bound = pods.Where(pod => pod.ServerContainer() != ServerContainers.Sentinel)
+            .Where(pod => pod.Spec.TopologySpreadConstraints?.Any(IsRequired) is true).ToList();
+        return !bound.Any(NodeOutages.IsKeptApart) && bound.GroupBy(StuckPods.SetOf)
+            .All(group => spread.Allows([.. group.Select(nodes.PlaceOf).OfType<Place>()], key));
+
+        bool IsRequired(V1TopologySpreadConstraint rule) =>
+            rule.TopologyKey == key && rule.WhenUnsatisfiable == "DoNotSchedule";
     }
 
     private static async Task<bool> HasAbsentPodsAsync(
@@ -46,14 +80,5 @@ internal static class RequirableKeys
         return last.OfKind(Kinds.StatefulSet).Any(set => absent.Any(pod => pod.StatefulSet == set.Name));
     }
 
-    /// <param name="nodes">Null if the user may not list them, or the cluster doesn't answer.</param>
-    private static string[] Find(NodeList? nodes, SpreadNeed sentinels, string[] required)
-    {
-        // Otherwise, users with different permissions would restart the Sentinels whenever they take turns.
-        if (nodes is null)
-            return required;
-
-        var spread = new SentinelSpread(sentinels.Count, nodes.UsableBy(sentinels), nodes.SelectedBy(sentinels));
-        return [.. spread.RequirableKeys(required)];
-    }
+    private sealed record Placed(NodeList Nodes, IReadOnlyList<V1Pod> Pods);
 }

@@ -215,7 +215,7 @@ spec:
 ---
 # PodFiles cache-binding
 files:
-  connectionString: cache.default.svc:6379,password=(the password)
+  connectionString: cache.default.svc:6379,keepAlive=10,password=(the password)
   host: cache.default.svc
   password: (the password)
   port: "6379"
@@ -323,6 +323,7 @@ spec:
   images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
+  members: {count: 2, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
   nodePorts: []
   places: []
   podLabels: {}
@@ -549,6 +550,7 @@ spec:
       serviceAccountName: cache
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
+      topologySpreadConstraints: []
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
@@ -704,6 +706,7 @@ spec:
       serviceAccountName: cache
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
+      topologySpreadConstraints: []
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
@@ -859,6 +862,7 @@ spec:
       serviceAccountName: cache
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
+      topologySpreadConstraints: []
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}

@@ -318,7 +318,7 @@ spec:
 ---
 # PodFiles cache-binding
 files:
-  connectionString: cache.default.svc:6379,password=(the password)
+  connectionString: cache.default.svc:6379,keepAlive=10,password=(the password)
   host: cache.default.svc
   masterName: cache
   password: (the password)
@@ -599,6 +599,7 @@ spec:
   - {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
   immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
+  members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
   nodePorts: []
   places: []
   podLabels: {}

@@ -314,7 +314,7 @@ spec:
 ---
 # PodFiles cache-binding-main
 files:
-  connectionString: cache.default.svc:22121,proxy=Twemproxy,password=(the password)
+  connectionString: cache.default.svc:22121,proxy=Twemproxy,keepAlive=10,password=(the password)
   host: cache.default.svc
   password: (the password)
   port: "22121"

@@ -172,6 +172,7 @@ spec:
   images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.5', argument: Image}]
   immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
+  members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
   nodePorts: []
   places: []
   podLabels: {}
@@ -359,6 +360,7 @@ spec:
       serviceAccountName: zk
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 30
+      topologySpreadConstraints: []
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: zk-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}

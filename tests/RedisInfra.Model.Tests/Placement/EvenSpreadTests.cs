@@ -4,7 +4,7 @@ using RedisInfra.Model.Placement;
 namespace RedisInfra.Model.Tests.Placement;
 
 /// <summary>The letter before a node's number is its zone.</summary>
-public sealed class SentinelSpreadTests
+public sealed class EvenSpreadTests
 {
     private const string Node = Place.NodeLabel;
     private const string Both = $"{Node} {Place.ZoneLabel}";
@@ -22,7 +22,7 @@ public sealed class SentinelSpreadTests
     [InlineData(5, "a1 a2 b1 b2 c1 c2", "", Both)]
     public void RequirableKeys_Always_LetEverySentinelStart(int count, string usable, string tainted, string expected)
     {
-        var spread = new SentinelSpread(
+        var spread = new EvenSpread(
             count, [.. Places(usable).Select(place => new UsableNode(place, IsReady: true, IsCordoned: false))],
             [.. Places($"{usable} {tainted}")]);
 
@@ -34,11 +34,18 @@ public sealed class SentinelSpreadTests
     {
         var places = Places("1 2 3").ToList();
         var nodes = places.Select(place => new UsableNode(place, IsReady: true, IsCordoned: place.Node == "3"));
-        var spread = new SentinelSpread(3, [.. nodes], [.. places]);
+        var spread = new EvenSpread(3, [.. nodes], [.. places]);
 
         Assert.Equal(Node, Assert.Single(spread.RequirableKeys([Node])));
         Assert.Empty(spread.RequirableKeys([]));
     }
+
+    [Theory]
+    [InlineData("1 2 3", "1 2 3 4", true)]
+    [InlineData("1 1 2 2 3", "1 2 3", true)]
+    [InlineData("1 1 2 2 3", "1 2 3 4", false)]
+    public void Allows_OnlyPodsThatCouldStartAgainOnTheirNodes(string pods, string nodes, bool expected) =>
+        Assert.Equal(expected, new EvenSpread(5, [], [.. Places(nodes)]).Allows([.. Places(pods)], Node));
 
     private static IEnumerable<Place> Places(string nodes) => nodes.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Select(node => new Place(node, node.Length > 1 ? node[..1] : null));

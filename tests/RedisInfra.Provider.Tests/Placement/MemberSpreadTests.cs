@@ -1,0 +1,57 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
+
+namespace RedisInfra.Provider.Tests.Placement;
+
+/// <summary>Servers with data get a required spread at their creation, and keep it while they can start.</summary>
+public sealed class MemberSpreadTests
+{
+    private const string Keys = "memberKeys";
+
+    private static readonly PropertyBag s_declared = Bags.Declare(
+        new PreflightSpec { Pods = "app.kubernetes.io/instance=cache", Members = new SpreadNeed("members", 3, "") });
+
+    private readonly FakeKubernetes _cluster = new();
+
+    public MemberSpreadTests() => Array.ForEach(["a", "b", "c"], node => _cluster.AddNode(node));
+
+    [Fact]
+    public async Task Add_ThreeNodes_OnlyGivesANewDeploymentTheRule()
+    {
+        Assert.Equal([Place.NodeLabel], await KeysAfterAsync(PropertyBag.Empty));
+        Assert.Empty(await KeysAfterAsync(s_declared));
+    }
+
+    [Theory]
+    [InlineData("c", true)]
+    [InlineData("b", false)]
+    [InlineData(null, false)]
+    public async Task Add_ExistingMembers_KeepsTheRuleUnlessOneBreaksItOrIsPending(string? thirdNode, bool isKept)
+    {
+        AddMember("cache-0", "a");
+        AddMember("cache-1", "b");
+        AddMember("cache-2", thirdNode);
+
+        var keys = await KeysAfterAsync(s_declared.SetItem(Keys, PropertyValues.Texts([Place.NodeLabel])));
+
+        Assert.Equal(isKept, keys.Length == 1);
+    }
+
+    private async Task<string[]> KeysAfterAsync(PropertyBag old) =>
+        (await RequirableKeys.AddAsync(_cluster.Environment(), old, s_declared, default)).Read<string[]>(Keys)!;
+
+    private void AddMember(string name, string? node)
+    {
+        var pod = _cluster.AddPod(name);
+        var rule = new { topologyKey = Place.NodeLabel, whenUnsatisfiable = "DoNotSchedule" };
+        pod["spec"]!["topologySpreadConstraints"] = new JsonArray(FakeKubernetes.ToJson(rule));
+        pod["spec"]!["nodeName"] = node;
+        var pending = new { type = "PodScheduled", status = "False", message = "pod topology spread constraints" };
+        if (node is null)
+            pod["status"]!["conditions"] = new JsonArray(FakeKubernetes.ToJson(pending));
+    }
+}
