@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Text;
 
 namespace Kubernetes.Tests.Clients;
 
@@ -37,11 +38,17 @@ internal sealed class BenchApplication(CliProject project, BenchClient client, s
     /// <summary>A clock that only moves forward.</summary>
     public static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
+    /// <summary>The entries of a binding Secret, as the variables of an application.</summary>
+    public static async Task<Dictionary<string, string>> ReadBindingAsync(CliProject project, string secret) =>
+        (await project.GetAsync("Secret", secret))!["data"]!.AsObject().ToDictionary(
+            entry => $"REDIS__{entry.Key}",
+            entry => Encoding.UTF8.GetString(Convert.FromBase64String($"{entry.Value}")));
+
     /// <summary>Starts the application with these variables, or restarts it.</summary>
     public async Task StartAsync(IReadOnlyDictionary<string, string> binding)
     {
         await StopAsync();
-        await File.WriteAllTextAsync($"{_folder}/ca.crt", binding["REDIS__certificates"]);
+        await File.WriteAllTextAsync($"{_folder}/ca.crt", binding.GetValueOrDefault("REDIS__certificates"));
         _stop = new();
         _running = KeepRunningAsync(binding, _stop.Token);
     }

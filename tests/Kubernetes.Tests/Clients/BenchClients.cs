@@ -19,12 +19,13 @@ internal static class BenchClients
     private static readonly string[] s_stackExchangeVersions = ["3.4.35", "2.7.27"];
 
     private static readonly string[] s_allModes = ["one", "cluster", "sentinels", "twemproxy"];
-    private static readonly string s_sources = Path.Combine(Repository.Root, "tests", "Applications");
     private static readonly string s_home = Path.Combine(LabScripts.Home, "bench-clients");
     private static readonly string s_python = $"{s_home}/celery@{Celery}+redis-py@{ClientLibraries.RedisPy}";
 
+    public static string Sources => Path.Combine(Repository.Root, "tests", "Applications");
+
     /// <summary>The command that prints the lists of writers. The mode and the lists follow it.</summary>
-    public static string[] Dump => [$"{s_python}/bin/python", "-B", $"{s_sources}/app.py", "dump"];
+    public static string[] Dump => [$"{s_python}/bin/python", "-B", $"{Sources}/app.py", "dump"];
 
     public static async Task<List<BenchClient>> InstallAsync()
     {
@@ -32,7 +33,10 @@ internal static class BenchClients
         Assert.Equal(0, await LabScripts.RunAsync("packages.sh", ["php-cli", "php-redis", .. npm], null, default));
         List<BenchClient> clients = [];
         foreach (var version in s_stackExchangeVersions)
-            clients.Add(new($"StackExchange.Redis {version[..3]}", ["dotnet", await BuildAsync(version)], s_allModes));
+        {
+            var program = await BuildAsync(version, await File.ReadAllTextAsync($"{Sources}/app.cs"), version);
+            clients.Add(new($"StackExchange.Redis {version[..3]}", ["dotnet", program], s_allModes));
+        }
 
         var script = await InstallNodeAsync();
         string[] packages = [$"celery={Celery}", $"redis-py={ClientLibraries.RedisPy}"];
@@ -44,9 +48,9 @@ internal static class BenchClients
             new("ioredis", ["node", script, "ioredis"], s_allModes),
             new("BullMQ", ["node", script, "BullMQ"], ["one", "cluster"]),
             new("node-redis", ["node", script, "node-redis"], s_allModes),
-            new("redis-py", [$"{s_python}/bin/python", "-B", $"{s_sources}/app.py"], s_allModes),
-            new("Celery", [$"{s_python}/bin/python", "-B", $"{s_sources}/jobs.py"], ["one"]),
-            new("phpredis", ["php", $"{s_sources}/app.php"], ["one", "cluster", "twemproxy"]),
+            new("redis-py", [$"{s_python}/bin/python", "-B", $"{Sources}/app.py"], s_allModes),
+            new("Celery", [$"{s_python}/bin/python", "-B", $"{Sources}/jobs.py"], ["one"]),
+            new("phpredis", ["php", $"{Sources}/app.php"], ["one", "cluster", "twemproxy"]),
         ];
     }
 
@@ -57,15 +61,16 @@ internal static class BenchClients
         var folder = Path.Combine(s_home, string.Join('+', packages));
         await ClientLibraries.InstallAsync(
             folder, [["npm", "install", "--ignore-scripts", "--prefix", folder, .. packages]], default);
-        File.Copy($"{s_sources}/app.mjs", $"{folder}/app.mjs", overwrite: true);
+        File.Copy($"{Sources}/app.mjs", $"{folder}/app.mjs", overwrite: true);
         return $"{folder}/app.mjs";
     }
 
-    private static async Task<string> BuildAsync(string version)
+    /// <summary>Builds a program with StackExchange.Redis, by default the newest, and returns its file.</summary>
+    public static async Task<string> BuildAsync(string name, string source, string? version = null)
     {
-        var folder = Directory.CreateDirectory($"{s_home}/StackExchange.Redis-{version}").FullName;
-        var header = $"#:package StackExchange.Redis@{version}\n#:property PublishAot=false\n";
-        await File.WriteAllTextAsync($"{folder}/app.cs", header + await File.ReadAllTextAsync($"{s_sources}/app.cs"));
+        var folder = Directory.CreateDirectory($"{s_home}/StackExchange.Redis-{name}").FullName;
+        var package = $"StackExchange.Redis@{version ?? s_stackExchangeVersions[0]}";
+        await File.WriteAllTextAsync($"{folder}/app.cs", $"#:package {package}\n#:property PublishAot=false\n{source}");
         List<string> lines = [];
         string[] build = ["build", $"{folder}/app.cs", "--output", $"{folder}/bin", "--disable-build-servers"];
         Assert.True(await Child.RunAsync("dotnet", build, lines.Add, default) == 0, string.Join('\n', lines));

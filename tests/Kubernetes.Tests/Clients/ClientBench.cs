@@ -1,4 +1,3 @@
-using System.Text;
 using RedisInfra.Cli.Common;
 using static Kubernetes.Tests.Harness.SmallDeployment;
 
@@ -174,10 +173,8 @@ public sealed class ClientBench : ProjectFixture
         }
     }
 
-    private async Task<Dictionary<string, string>> ReadBindingAsync() =>
-        (await Project.GetAsync("Secret", _shape.Binding))!["data"]!.AsObject().ToDictionary(
-            entry => $"REDIS__{entry.Key}",
-            entry => Encoding.UTF8.GetString(Convert.FromBase64String($"{entry.Value}")));
+    private Task<Dictionary<string, string>> ReadBindingAsync() =>
+        BenchApplication.ReadBindingAsync(Project, _shape.Binding);
 
     private async Task CountWritesAsync()
     {

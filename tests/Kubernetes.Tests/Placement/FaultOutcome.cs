@@ -27,6 +27,11 @@ internal sealed class FaultOutcome
 
     public IEnumerable<string> Failures => _failures.Select(failure => $"{_fault}, {_deployment.Label}: {failure}");
 
+    public string Label => _deployment.Label;
+
+    /// <summary>The time from the first lost write to the last.</summary>
+    public TimeSpan LostSpan { get; private set; }
+
     private bool HasOutage => _deployment.FailureTimeout is null && _masters.Count > 0;
 
     /// <summary>Finds the masters on the node, before the fault.</summary>
@@ -86,7 +91,10 @@ internal sealed class FaultOutcome
         var lost = await _deployment.Writers.FindLostAsync(readSince);
         _lostWrites = $"{lost.Count} of {writes.Count}";
         if (lost.Count > 0)
+        {
             _lostWrites += $", the last after {Seconds(lost[^1].AcknowledgedAt - startedAt)}";
+            LostSpan = lost[^1].AcknowledgedAt - lost[0].AcknowledgedAt;
+        }
 
         var forbidden = lost.Where(write => !MayBeLost(write, startedAt, appliedAt)).ToList();
         if (forbidden.Count > 0)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Kubernetes.Tests.Clients;
 using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Placement;
@@ -57,21 +58,57 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
-    public async Task DrainAndPartition_MasterIsCutOffWithAReplica_IsFenced_AndUpSpreadsThemAgain()
+    public async Task Node_DiesWithMastersAndAProxy_EveryDocumentedClientGoesOn()
+    {
+        var clusterMasters = await Cluster.MastersAsync();
+        var node = NodeOf((await Project.NodePodsAsync()).First(pod => pod.Name.StartsWith("sessions-proxy")));
+        await PromoteAsync("sessions", (await Set.PodsAsync()).Where(pod => pod.Node == node.Name));
+        await using var examples = new ExampleWriters(Project);
+        await examples.StartAsync("orders", "Cluster");
+        await examples.StartAsync("sessions", "One address");
+        await examples.StartAsync("sessions", "Sentinels");
+        await examples.GoOnAsync(Poll.Healing);
+        var fault = await PrepareAsync(NodeFaultKind.Off, node);
+
+        await fault.CauseAsync(node.PowerOffAsync);
+
+        await examples.GoOnAsync(TimeSpan.FromMinutes(1));
+        await node.PowerOnAsync();
+        await Project.WaitUntilWholeAsync();
+        await fault.AssertPromisesKeptAsync();
+        await PromoteAsync("orders", clusterMasters);
+    }
+
+    [Step]
+    public async Task Drains_WithoutAPause_LoseNothing_AndThePodsAreSpreadAgain()
     {
         var clusterMasters = await Cluster.MastersAsync();
         await UpgradeAsync(NodeOf(Assert.Single(await Set.MastersAsync())));
+        var startedAt = Timeline.Now;
 
-        // The evicted member has moved to the node of another member.
-        var master = (await Set.PodsAsync()).GroupBy(member => member.Node).Single(pods => pods.Count() == 2).First();
-        await PromoteAsync("sessions", [master]);
-        await PromoteAsync("orders", clusterMasters);
-        await PartitionAsync(master);
+        foreach (var node in Nodes)
+        {
+            await node.DrainAsync();
+            await node.UncordonAsync();
+        }
 
-        (await Project.UpAsync()).Succeeded();
-
+        await Project.WaitUntilWholeAsync();
         await AssertNothingIsLostAsync();
+        Assert.DoesNotContain(WritersOf("orders").WritesSince(startedAt), write => write.Wait > s_nodeTimeout);
+        await PromoteAsync("orders", clusterMasters);
         await AssertAllAreSpreadAsync();
+    }
+
+    [Step]
+    public async Task Link_FlapsAndFails_MastersAreFenced_AlsoAfterARestart_AndReportTheirLoss()
+    {
+        var clusterMasters = await Cluster.MastersAsync();
+
+        await PartitionAsync(Assert.Single(await Set.MastersAsync()));
+
+        await PromoteAsync("orders", clusterMasters);
+        await AssertAllAreSpreadAsync();
+        (await Project.RunAsync("status")).Says("RI4955");
     }
 
     [Step]
@@ -150,6 +187,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         await AssertNothingIsLostAsync();
         var sentinels = await Project.NodePodsAsync("app.kubernetes.io/component=sentinel");
         Assert.Equal<string>(Lab.Nodes, sentinels.Nodes());
+        Assert.Equal<string>(Lab.Nodes, (await Set.PodsAsync()).Nodes());
         (await page.RunAsync(Status)).ExitedWith(3, "RI4985");
         page.AssertAllCommandsRan();
     }
@@ -162,7 +200,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         var onlyCopy = await FindAsync(masters.Single(master => master.Shard == replica.Shard));
         var fault = await PrepareAsync(NodeFaultKind.Cut, node);
 
-        await fault.CauseAsync(() => node.CutAsync(NodeLink.Peers));
+        await fault.CauseAsync(() => FlapAndCutAsync(node));
 
         await fault.MeasureElectionsAsync();
         await fault.CheckWritersAsync();
@@ -175,12 +213,37 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         Assert.Contains("cluster_state:fail", await Cluster.AskAsync(replica, "CLUSTER", "INFO"));
         Assert.Contains("NOREPLICAS", await Set.AskAsync(setMaster, "SET", "probe", "1"));
 
+        // Its files still say that it is a master.
+        var replaced = masters.Single(master => master.Node == node.Name);
+        PodFaults.KillProcess((await FindAsync(replaced)).Uid);
+        await Poll.UntilAsync(
+            async () => (await Cluster.AskAsync(replaced, "FUNCTION", "DELETE", "none")).Contains("NOREPLICAS"),
+            TimeSpan.FromMinutes(1), () => $"{replaced.Name} starts, and refuses writes");
+
         await node.HealAsync();
         await Set.WaitUntilReplicaAsync(setMaster.Name);
         await Project.WaitUntilWholeAsync();
         await fault.AssertPromisesKeptAsync();
 
+        // Only the fence of a set counts from the first cut.
+        var ofSet = fault.Outcomes.Where(outcome => outcome.Label.StartsWith("sessions"));
+        Assert.All(ofSet, outcome => Assert.InRange(outcome.LostSpan, TimeSpan.Zero, s_setFence));
+
         async Task<LivePod> FindAsync(NodePod pod) => (await Project.PodsAsync()).Single(live => live.Name == pod.Name);
+    }
+
+    /// <summary>In the gaps, new connections work, while TCP still holds the servers' old connections back.</summary>
+    private static async Task FlapAndCutAsync(LabNodeFaults node)
+    {
+        for (var gaps = 0; gaps < 2; gaps++)
+        {
+            await node.CutAsync(NodeLink.Peers);
+            await Task.Delay(TimeSpan.FromSeconds(4));
+            await node.HealAsync();
+            await Task.Delay(TimeSpan.FromSeconds(1.5));
+        }
+
+        await node.CutAsync(NodeLink.Peers);
     }
 
     /// <summary>Only the API server misses the node, and somebody starts its server's pod a second time.</summary>

@@ -1,0 +1,17 @@
+// Follows an example of docs/how-to/clients.md.
+await Task.WhenAll("abc".Select(async tag =>
+{
+    while (true)
+    {
+        try
+        {
+            Console.WriteLine($"{tag} ok {await redis.GetDatabase().StringIncrementAsync($"{{{tag}}}:example")}");
+        }
+        catch (Exception error) when (error is RedisException or TimeoutException)
+        {
+            Console.WriteLine($"{tag} error {error.Message}");
+        }
+
+        await Task.Delay(TimeSpan.FromSeconds(1));
+    }
+}));

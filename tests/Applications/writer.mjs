@@ -1,0 +1,8 @@
+// Follows an example of docs/how-to/clients.md. Like a server, it sends commands without waiting for earlier replies.
+for (const tag of ["a", "b", "c"]) {
+  setInterval(
+    () => redis.incr(`{${tag}}:example`).then(
+      count => console.log(`${tag} ok ${count}`),
+      error => console.log(`${tag} error ${error.message}`)),
+    1000);
+}
