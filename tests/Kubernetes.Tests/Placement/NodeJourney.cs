@@ -348,6 +348,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         (await page.RunAsync(Taint)).Succeeded();
         (await page.RunAsync(Status)).Failed("RI4930").BlamesOnly(node.Name);
 
+        (await page.RunAsync("kubectl wait")).Succeeded();
         (await page.RunAsync(Taint)).Succeeded();
         (await page.RunAsync("redisinfra replace-node")).Succeeded();
         (await page.RunAsync("kubectl delete node")).Succeeded();
