@@ -134,9 +134,9 @@ public static class DestructiveAdvice
     }
 
     /// <summary>Offers to replace a cluster's master that its replica can't connect to.</summary>
-    public static string ForceFailover(string master, string replica) =>
+    public static string ForceFailover(string deployment, string master, string replica) =>
         $"To serve its slots meanwhile, and accept the loss of the writes that only {master} has, run "
-        + $"`redisinfra connect NAME --pod {replica} -- CLUSTER FAILOVER FORCE`";
+        + $"`redisinfra connect {deployment} --pod {replica} -- CLUSTER FAILOVER FORCE`";
 
     /// <summary>Offers to give up the files of a pod whose node is gone for good.</summary>
     /// <param name="pod">The pod, whose data no other server was seen to serve.</param>

@@ -98,7 +98,7 @@ public static class ServerErrors
         "RI3540",
         Text: "A server or a Sentinel is unreachable.",
         Cause: "",
-        Remedy: "Check its pod and the log of its agent, and run the command again.");
+        Remedy: "Check its pod, the log of its agent and its node's firewall, and run the command again.");
 
     public static readonly DiagnosticDescriptor TooManyRemovedAtOnce = new(
         "RI3541",

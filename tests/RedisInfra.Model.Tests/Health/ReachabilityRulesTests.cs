@@ -24,7 +24,7 @@ public sealed class ReachabilityRulesTests
 
         Assert.Equal(HealthLevel.Failing, finding.Level);
         Assert.Contains("node node-0", $"{finding}");
-        Assert.Contains("--pod cache-1 -- CLUSTER FAILOVER FORCE", $"{finding}");
+        Assert.Contains("connect cache --pod cache-1 -- CLUSTER FAILOVER FORCE", $"{finding}");
     }
 
     [Fact]

@@ -23,12 +23,12 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
 
     public IEnumerable<Finding> Check(ObservedTopology topology) => topology switch
     {
-        ObservedTopology.RedisCluster cluster => CheckCluster(cluster.Views),
+        ObservedTopology.RedisCluster cluster => CheckCluster(cluster.Name, cluster.Views),
         ObservedTopology.SentinelSet set => CheckSet(set),
         _ => [],
     };
 
-    private IEnumerable<Finding> CheckCluster(ObservedCluster views)
+    private IEnumerable<Finding> CheckCluster(string name, ObservedCluster views)
     {
         var waiting = views.Live.ToDictionary(view => view.Member.Name, OverduePeersOf);
         foreach (var member in views.Live)
@@ -47,7 +47,7 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
                 .FirstOrDefault(view => NodeOf(view.Member.Name) != NodeOf(member.Member.Name));
             var advice = replica is null
                 ? null
-                : DestructiveAdvice.ForceFailover(member.Member.Name, replica.Member.Name);
+                : DestructiveAdvice.ForceFailover(name, member.Member.Name, replica.Member.Name);
             yield return Describe(member.Member.Name, HealthLevel.Failing, advice);
         }
     }
