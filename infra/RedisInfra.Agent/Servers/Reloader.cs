@@ -162,6 +162,10 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
     {
         var expectedSettings = current.Settings.ToDictionary(
             setting => setting.Key, setting => manualChanges.GetValueOrDefault(setting.Key, setting.Value));
+
+        // A member of a cluster starts fenced, and gets the declared value a moment later.
+        if (WriteFence.ReplicasIn(expectedSettings) == WriteFence.CutOff)
+            expectedSettings[WriteFence.ReplicasSetting] = wanted.DeclaredMinReplicas();
         files.Save(files.State with
         {
             AppliedAccessVersion = wanted.Access.Version,
