@@ -43,8 +43,7 @@ internal static class RequirableKeys
 
             EvenSpread SpreadOf(SpreadNeed need) => new(need.Count, nodes.UsableBy(need), nodes.SelectedBy(need));
 
-            IEnumerable<string> KeysOf(EvenSpread spread) => spread.RequirableKeys(ofMembers)
-                .Where(key => oldInputs.IsEmpty || ofMembers.Contains(key))
+            IEnumerable<string> KeysOf(EvenSpread spread) => CandidatesForMembers(spread, oldInputs, ofMembers)
                 .Where(key => AllowsMembers(spread, key, nodes, pods));
         }
 
@@ -55,6 +54,15 @@ internal static class RequirableKeys
             await client.ReadNodesAsync(deadline) is { } all
                 ? new(all, await client.ListAsync<V1Pod>(needs.OwnPods, deadline))
                 : null;
+    }
+
+    /// <summary>The nodes only have to suit the rule when pods are added, so fewer nodes cause no restart.</summary>
+    private static IEnumerable<string> CandidatesForMembers(EvenSpread spread, PropertyBag oldInputs, string[] required)
+    {
+        if (oldInputs.IsEmpty)
+            return spread.RequirableKeys([]);
+        var grows = spread.Pods > DeploymentNeeds.From(oldInputs).Members?.Count;
+        return grows ? required.Intersect(spread.RequirableKeys(required)) : required;
     }
 
     /// <summary>Whether the rule neither keeps a server from starting now, nor would after its next restart.</summary>

@@ -41,6 +41,14 @@ public sealed class MemberSpreadTests
         Assert.Equal(isKept, keys.Length == 1);
     }
 
+    [Fact]
+    public async Task Add_ANodeHasLeft_KeepsTheRule()
+    {
+        _cluster.Objects.Remove(FakeKubernetes.KeyOf(_cluster.AddNode("c")));
+
+        Assert.Single(await KeysAfterAsync(s_declared.SetItem(Keys, PropertyValues.Texts([Place.NodeLabel]))));
+    }
+
     private async Task<string[]> KeysAfterAsync(PropertyBag old) =>
         (await RequirableKeys.AddAsync(_cluster.Environment(), old, s_declared, default)).Read<string[]>(Keys)!;
 
