@@ -161,7 +161,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             _proxies.Publish(self);
         }
 
-        var decision = Decide(self, set);
+        var decision = Decide(self, set, startedAt);
         await ExecuteAsync(decision, self);
 
         if (decision.Step is MemberStep.Stay or MemberStep.Stop && !_lockout.IsActive)
@@ -203,9 +203,10 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     private async Task<AgentReply> SwitchOverAsync(string? replica)
     {
+        var startedAt = Pod.Time.GetTimestamp();
         var self = await ReportAsync();
         var set = await ObserveForCallAsync(self);
-        var decision = MemberPlanner.PlanRequestedSwitchover(InputOf(self, set), replica);
+        var decision = MemberPlanner.PlanRequestedSwitchover(InputOf(self, set, startedAt), replica);
         if (decision.Step == MemberStep.Wait)
             return new(AgentOutcome.Refused, decision.Reason);
 
@@ -255,9 +256,10 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
     }
 
-    private MemberDecision Decide(MemberReport self, SentinelObservation set)
+    private MemberDecision Decide(MemberReport self, SentinelObservation set, long observedAt)
     {
-        var decision = self.Phase == MemberPhase.Running ? MemberPlanner.Next(InputOf(self, set)) : s_undecided;
+        var isRunning = self.Phase == MemberPhase.Running;
+        var decision = isRunning ? MemberPlanner.Next(InputOf(self, set, observedAt)) : s_undecided;
         if (decision == _state.Decision)
             return decision;
         _state = _state with { Decision = decision, DecidedAt = Pod.Time.GetTimestamp() };
@@ -266,8 +268,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         return decision;
     }
 
-    private MemberInput InputOf(MemberReport self, SentinelObservation set) =>
-        new(self, set, Port, _state.Decision, Pod.Time.GetElapsedTime(_state.DecidedAt), Pod.Time.GetUtcNow());
+    private MemberInput InputOf(MemberReport self, SentinelObservation set, long observedAt) => new(
+        self, set, Port, _state.Decision, Pod.Time.GetElapsedTime(_state.DecidedAt, observedAt), Pod.Time.GetUtcNow());
 
     private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
     {
@@ -279,7 +281,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 await Server.SendAsync("REPLICAOF", decision.Other!, $"{Port}");
                 break;
             case MemberStep.Join:
-                await SetPriorityAsync(self.IsLeaving ? NoPriority : DefaultPriority, hasJoined: true);
+                await SetPriorityAsync(DefaultPriority, hasJoined: true);
                 break;
             case MemberStep.Decline:
                 await SetPriorityAsync(NoPriority, self.HasJoined);

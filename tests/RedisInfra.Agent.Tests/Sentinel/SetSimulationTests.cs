@@ -23,6 +23,9 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Election_OfSentinelsThatMissedASwitchover_IsNotUndoneWhenThePartitionEnds() => Run(new(7816));
 
     [Fact]
+    public void Replica_IsPromotedWhileItsAgentWaitsForAnAnswer_DoesNotStop() => Run(new(9884));
+
+    [Fact]
     public void Replay_OneSeed_HasTheSameTrace() =>
         Seeds.Replay(output, (seed, trace) => Run(new(seed) { Trace = trace }));
 

@@ -7,7 +7,10 @@ namespace RedisInfra.Agent.Sentinel.Planning;
 /// <param name="Set">What the others have answered.</param>
 /// <param name="Port">The port at which members replicate.</param>
 /// <param name="Last">The previous decision.</param>
-/// <param name="Since">For how long the agent has been making that same decision.</param>
+/// <param name="Since">
+/// For how long the agent had been making that same decision when it began this observation. The time for slow answers
+/// doesn't count, or a wait could end with a report from its beginning.
+/// </param>
 public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {

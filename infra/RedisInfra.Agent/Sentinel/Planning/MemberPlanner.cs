@@ -77,6 +77,8 @@ public static class MemberPlanner
         var isLastSuccessor = IsLastSuccessor(input);
         if (self is { IsLeaving: true, IsPromotable: true } && !isLastSuccessor)
             return new(MemberStep.Decline, "its pod stops");
+        if (isLastSuccessor && !self.IsPromotable)
+            return new(MemberStep.Join, "no other replica has all writes");
 
         var decision = PlanRole(input);
         var isIdle = decision.Step is MemberStep.Stay or MemberStep.Wait;
@@ -151,12 +153,12 @@ public static class MemberPlanner
     }
 
     /// <summary>
-    /// Whether this replica is the only one that could replace the master without a loss, while another replica is
-    /// still connecting. If it left now and the master ended, Sentinels would promote the replica that is behind.
+    /// Whether this leaving replica is the only one that could replace the master without a loss, while another
+    /// replica is connecting. If it left now and the master ended, Sentinels would promote the replica that is behind.
     /// </summary>
     private static bool IsLastSuccessor(MemberInput input)
     {
-        if (input.Self is not { IsMaster: false, IsPromotable: true } self)
+        if (input.Self is not { IsLeaving: true, IsMaster: false, HasJoined: true } self)
             return false;
         var staying = input.Others.Where(member => member is { IsMaster: false, IsLeaving: false }).ToList();
         return staying.Any(replica => replica.IsPromotable) && !staying.Any(IsCurrent);

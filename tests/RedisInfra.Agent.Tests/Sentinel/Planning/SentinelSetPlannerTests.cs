@@ -141,9 +141,11 @@ public sealed class SentinelSetPlannerTests
     }
 
     [Theory]
-    [InlineData(true, MemberStep.Decline)]
-    [InlineData(false, MemberStep.Stay)]
-    public void Member_ThatLeaves_StaysPromotableUntilAnotherReplicaHasItsLink(bool isOtherLinked, MemberStep step)
+    [InlineData(true, true, MemberStep.Decline)]
+    [InlineData(true, false, MemberStep.Stay)]
+    [InlineData(false, false, MemberStep.Join)]
+    public void Member_ThatLeaves_IsPromotableWhileNoOtherReplicaHasItsLink(
+        bool isPromotable, bool isOtherLinked, MemberStep step)
     {
         var master = s_master with { HasJoined = true, Contents = Contents.Keys };
         var replica = Replica("m0", s_second) with
@@ -153,7 +155,7 @@ public sealed class SentinelSetPlannerTests
             HasJoined = true,
             IsPromotable = true,
         };
-        var leaving = replica with { IsLeaving = true, IsLinkUp = true };
+        var leaving = replica with { IsLeaving = true, IsLinkUp = true, IsPromotable = isPromotable };
         var set = Set(s_sentinel, leaving, master, replica with { Host = "m2", IsLinkUp = isOtherLinked });
 
         Assert.Equal(step, StepAfterWaiting(leaving, set, 10));
