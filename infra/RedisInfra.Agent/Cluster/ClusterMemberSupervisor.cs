@@ -289,9 +289,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
         if (!replies[2].IsError)
         {
-            var cluster = InfoText.Parse(replies[2].Text);
-            await _watch.StepAsync(info, cluster);
-            await _joiner.StepAsync(info, cluster);
+            await _watch.StepAsync(info);
+            await _joiner.StepAsync(info);
         }
 
         if (await IsUndeclaredAsync())

@@ -31,12 +31,11 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server, Cl
 
     public void NoteOrder(FailoverOrder order) => _received = new(order, _pod.Time.GetTimestamp());
 
-    /// <param name="replication">The server's answer to INFO replication and persistence.</param>
-    /// <param name="cluster">The server's answer to CLUSTER INFO, which was sent after that INFO.</param>
-    public async Task StepAsync(InfoText replication, InfoText cluster)
+    /// <param name="info">The server's answers to INFO replication and persistence, and then to CLUSTER INFO.</param>
+    public async Task StepAsync(InfoText info)
     {
         var events = _pod.Events;
-        var requests = cluster.Number("cluster_stats_messages_mfstart_sent");
+        var requests = info.Number("cluster_stats_messages_mfstart_sent");
         if (requests > events.Role.SwitchoverRequests)
         {
             RecordFailedRequest();
@@ -46,11 +45,11 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server, Cl
         events.Role = events.Role with { SwitchoverRequests = requests };
 
         // CLUSTER NODES is long in a large cluster, so it is only read after a change.
-        var current = $"{replication.Text("master_host")} {replication.Text("master_replid")}";
+        var current = $"{info.Text("master_host")} {info.Text("master_replid")}";
         if (current != _explainedReplication || events.Role.Role == ServingRole.None)
         {
             var nodes = await server.ReadNodesAsync();
-            var isPromotedSince = nodes.Self is { Master: null } && replication.Text("role") != "master";
+            var isPromotedSince = nodes.Self is { Master: null } && info.Text("role") != "master";
             var wasReplica = events.Role.Role == ServingRole.Replica;
             if (!isPromotedSince && TryRecord(nodes))
                 _explainedReplication = current;
@@ -62,7 +61,7 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server, Cl
         if (!IsRecent(_askedMasterAt))
             RecordFailedRequest();
         _lastStepAt = _pod.Time.GetTimestamp();
-        await WatchWritesAsync(replication);
+        await WatchWritesAsync(info);
     }
 
     private async Task WatchWritesAsync(InfoText info)

@@ -33,14 +33,13 @@ internal sealed class NewMemberJoiner(ServerFiles files, LocalServer server, Clu
     /// <summary>Whether the member has met the cluster by itself, and no update has given it a role yet.</summary>
     public bool AwaitsRole { get; private set; }
 
-    /// <param name="replication">The server's answer to INFO replication.</param>
-    /// <param name="cluster">The server's answer to CLUSTER INFO.</param>
-    public async Task StepAsync(InfoText replication, InfoText cluster)
+    /// <param name="info">The server's answers to INFO replication and to CLUSTER INFO.</param>
+    public async Task StepAsync(InfoText info)
     {
-        if (replication.Text("role") != "master" || replication.Replicas.Any())
+        if (info.Text("role") != "master" || info.Replicas.Any())
             AwaitsRole = false;
 
-        var isAlone = cluster.Number("cluster_known_nodes") == 1 && cluster.Number("cluster_slots_assigned") == 0;
+        var isAlone = info.Number("cluster_known_nodes") == 1 && info.Number("cluster_slots_assigned") == 0;
         var isLearningSlots = _step is NewMemberStep.Meet
             && !NewMemberPlanner.CanRedirect(await server.ReadNodesAsync());
         if (!isAlone && !isLearningSlots)

@@ -31,7 +31,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     public bool IsLinkUp { get; init; }
 
     /// <inheritdoc cref="ReplicaLink.CanReplaceMaster" path="/summary"/>
-    public bool CanReplaceMaster { get; init; }
+    public bool CanReplaceMaster => IsLinkUp && IsClusterUp;
 
     /// <inheritdoc cref="ReplicaLink.IsClusterUp"/>
     public bool IsClusterUp { get; init; }
@@ -63,7 +63,6 @@ public sealed record NodeReport(NodeTable? Nodes)
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
-            CanReplaceMaster = ReplicaLink.CanReplaceMaster(info, pingSeconds),
             IsClusterUp = ReplicaLink.IsClusterUp(info),
             HasRestarted = ReplicaLink.WasNeverUp(info),
         };

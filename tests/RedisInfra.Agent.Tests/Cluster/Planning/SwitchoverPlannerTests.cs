@@ -15,7 +15,7 @@ public sealed class SwitchoverPlannerTests
     private static readonly NodeReport s_master = Report(s_masterId, "master -", slots: " 0-99");
     private static readonly NodeReport s_promoted = Report(new('b', 40), "master -", slots: " 0-99");
     private static readonly NodeReport s_replica =
-        Report(new('c', 40), $"slave {s_masterId}", slots: "") with { IsLinkUp = true, CanReplaceMaster = true };
+        Report(new('c', 40), $"slave {s_masterId}", slots: "") with { IsLinkUp = true, IsClusterUp = true };
 
     [Fact]
     public void Next_TheReplicaIsPromotedBeforeTheMasterKnows_Waits()
@@ -51,7 +51,7 @@ public sealed class SwitchoverPlannerTests
     [Fact]
     public void Next_TheReplicaRegardsTheClusterAsDown_OrdersAnotherOrWaits()
     {
-        var down = s_replica with { CanReplaceMaster = false, Offset = 1 };
+        var down = s_replica with { IsClusterUp = false, Offset = 1 };
 
         Assert.Equal(Second, Next(5, new() { [First] = down, [Second] = s_replica }).Replica);
         Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = down }).Step);
