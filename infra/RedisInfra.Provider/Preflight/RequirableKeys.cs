@@ -38,13 +38,8 @@ internal static class RequirableKeys
         if (!await HasAbsentPodsAsync(environment, settings, oldInputs, cancellationToken)
             && await environment.AskAsync(settings, Timeouts.Read, ReadAsync, cancellationToken) is var (nodes, pods))
         {
-            ofSentinels = needs.Sentinels is { } sentinels ? [.. SpreadOf(sentinels).RequirableKeys(ofSentinels)] : [];
-            ofMembers = needs.Members is { } members ? [.. KeysOf(SpreadOf(members))] : [];
-
-            EvenSpread SpreadOf(SpreadNeed need) => new(need.Count, nodes.UsableBy(need), nodes.SelectedBy(need));
-
-            IEnumerable<string> KeysOf(EvenSpread spread) => CandidatesForMembers(spread, oldInputs, ofMembers)
-                .Where(key => AllowsMembers(spread, key, nodes, pods));
+            ofSentinels = KeysOfSentinels(needs.Sentinels, ofSentinels, nodes);
+            ofMembers = KeysOfMembers(needs.Members, oldInputs, nodes, pods);
         }
 
         return newInputs.SetItem(OfSentinels, PropertyValues.Texts(ofSentinels))
@@ -56,11 +51,27 @@ internal static class RequirableKeys
                 : null;
     }
 
+    private static string[] KeysOfSentinels(SpreadNeed? need, string[] required, NodeList nodes) =>
+        need is null ? [] : [.. SpreadOf(need, nodes).RequirableKeys(required)];
+
+    private static string[] KeysOfMembers(
+        SpreadNeed? need, PropertyBag oldInputs, NodeList nodes, IReadOnlyList<V1Pod> pods)
+    {
+        if (need is null)
+            return [];
+        var spread = SpreadOf(need, nodes);
+        return [.. CandidatesForMembers(spread, oldInputs).Where(key => AllowsMembers(spread, key, nodes, pods))];
+    }
+
+    private static EvenSpread SpreadOf(SpreadNeed need, NodeList nodes) =>
+        new(need.Count, nodes.UsableBy(need), nodes.SelectedBy(need));
+
     /// <summary>The nodes only have to suit the rule when pods are added, so fewer nodes cause no restart.</summary>
-    private static IEnumerable<string> CandidatesForMembers(EvenSpread spread, PropertyBag oldInputs, string[] required)
+    private static IEnumerable<string> CandidatesForMembers(EvenSpread spread, PropertyBag oldInputs)
     {
         if (oldInputs.IsEmpty)
             return spread.RequirableKeys([]);
+        var required = oldInputs.Read<string[]>(OfMembers) ?? [];
         var grows = spread.Pods > DeploymentNeeds.From(oldInputs).Members?.Count;
         return grows ? required.Intersect(spread.RequirableKeys(required)) : required;
     }
