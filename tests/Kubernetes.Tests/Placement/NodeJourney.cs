@@ -229,6 +229,10 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         var ofSet = fault.Outcomes.Where(outcome => outcome.Label.StartsWith("sessions"));
         Assert.All(ofSet, outcome => Assert.InRange(outcome.LostSpan, TimeSpan.Zero, s_setFence));
 
+        // For ten minutes after a crash, an update counts as a repair, and the next steps expect refusals.
+        await Project.ReplacePodsAsync(replaced.Name);
+        await Project.WaitUntilWholeAsync();
+
         async Task<LivePod> FindAsync(NodePod pod) => (await Project.PodsAsync()).Single(live => live.Name == pod.Name);
     }
 
