@@ -6,6 +6,7 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -111,12 +112,15 @@ internal sealed class BackupPod
         if (command == BackupLayout.TestCommand)
             pod.InitContainers.Add(TestServer(source));
 
+        InputMap<string> annotations = [];
+        if (_scope.Args.Pod.StartTimeout is { } timeout)
+            annotations.Add(TemplateAnnotation.StartTimeoutKey, $"{(int)timeout.TotalSeconds}");
         return new JobSpecArgs
         {
             ActiveDeadlineSeconds = size.Apply(known => (int)known.Deadline.TotalSeconds),
             // This retry is for a pod that is evicted. The agent retries all other failures by itself.
             BackoffLimit = 1,
-            Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
+            Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), annotations, pod),
         };
     }
 

@@ -44,6 +44,7 @@ internal static class ClusterChecks
         if (!scope.IsNested)
         {
             scope.Inventory.IsStopped = scope.Args.Stopped;
+            scope.Inventory.StartTimeout = scope.Args.Pod.StartTimeout;
             args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
         }
 

@@ -3,6 +3,8 @@ using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Health.Declared;
+using Deployment = Pulumi.Kubernetes.Apps.V1.Deployment;
+using StatefulSet = Pulumi.Kubernetes.Apps.V1.StatefulSet;
 
 namespace RedisInfra.Components;
 
@@ -104,6 +106,8 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         };
         if (Args.Stopped)
             options.ResourceTransformations.Add(StoppedChildren.Transform);
+        if (Args.Pod.StartTimeout is not null)
+            options.ResourceTransformations.Add(SetStartTimeout);
         if (_prerequisite is not null)
             options.DependsOn.Add(_prerequisite);
         foreach (var resource in dependsOn)
@@ -165,6 +169,15 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         if (child.Resource is not (Secret or ConfigMap))
             return null;
         child.Options.RetainOnDelete = false;
+        return new ResourceTransformationResult(child.Args, child.Options);
+    }
+
+    /// <summary>These children wait for pods. Pulumi doesn't pass the timeouts of a component on to them.</summary>
+    private ResourceTransformationResult? SetStartTimeout(ResourceTransformationArgs child)
+    {
+        if (child.Resource is not (Rollout or DataCheck or NfsCheck or Service or Deployment or StatefulSet))
+            return null;
+        child.Options.CustomTimeouts = new() { Create = Args.Pod.StartTimeout, Update = Args.Pod.StartTimeout };
         return new ResourceTransformationResult(child.Args, child.Options);
     }
 

@@ -56,6 +56,9 @@ internal sealed class Inventory
     /// <summary>Whether the component is stopped. It is set with the preflight.</summary>
     public bool IsStopped { get; set; }
 
+    /// <inheritdoc cref="Declaration.StartTimeout"/>
+    public TimeSpan? StartTimeout { get; set; }
+
     public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
 
     /// <summary>Records a child. It is registered as a transformation, but changes nothing.</summary>
@@ -113,6 +116,7 @@ internal sealed class Inventory
             RequiresTls = RequiresTls,
             Restores = _restores is [] ? null : _restores,
             IsStopped = IsStopped,
+            StartTimeout = StartTimeout,
             StoppedPvcs = IsStopped ? [.. Costs.PvcNames] : null,
         };
     }

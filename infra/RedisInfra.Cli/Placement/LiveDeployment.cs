@@ -6,6 +6,7 @@ using RedisInfra.Cli.Status;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
@@ -26,6 +27,9 @@ internal sealed class LiveDeployment(
     public string Namespace => location.Namespace;
 
     public Declaration Declaration => declaration;
+
+    /// <summary>How long to wait for a pod to become ready.</summary>
+    public TimeSpan StartTimeout => declaration.StartTimeout ?? ReadinessOptions.DefaultTimeout;
 
     public KubeClient Client => client;
 

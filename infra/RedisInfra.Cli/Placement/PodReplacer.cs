@@ -12,10 +12,8 @@ namespace RedisInfra.Cli.Placement;
 /// <summary>Carries out the <see cref="NodeReplacement"/> of one deployment.</summary>
 internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deployment, string node)
 {
-    private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
-
-    /// <summary>The time in which Kubernetes creates a pod and its PVC, and schedules the pod.</summary>
-    private static readonly TimeSpan s_scheduleTimeout = TimeSpan.FromMinutes(1);
+    /// <summary>Kubernetes usually creates a pod and its PVC, and schedules the pod, within this time.</summary>
+    private static readonly TimeSpan s_quietTime = TimeSpan.FromMinutes(1);
 
     public async Task<ReplacementPlan> PlanAsync(CancellationToken cancellationToken)
     {
@@ -59,10 +57,11 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
         }
     }
 
-    /// <summary>Waits until the new pods are ready. Otherwise says why they aren't, and returns false.</summary>
+    /// <summary>Waits until the new pods are ready. False if they aren't; it says why if they are late.</summary>
     public async Task<bool> WaitAsync(IReadOnlyList<ReplacedPod> steps, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the new pods", s_readyTimeout, TimeSpan.FromSeconds(2), TimeProvider.System);
+        var wait = new Wait("the new pods", deployment.StartTimeout, TimeSpan.FromSeconds(2), TimeProvider.System);
+        var hasExplained = false;
         while (true)
         {
             var pods = deployment.PodsIn(await deployment.ObserveObjectsAsync(cancellationToken));
@@ -74,16 +73,30 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
                 return true;
             }
 
-            var isStuck = wait.Elapsed > s_scheduleTimeout && waiting.All(pair => pair.New?.Node is null);
-            if (!isStuck && await wait.TryPauseAsync(cancellationToken))
-                continue;
+            var hasTimeLeft = await wait.TryPauseAsync(cancellationToken);
+            var isLate = wait.Elapsed > s_quietTime || !hasTimeLeft;
+            if (isLate && !hasExplained)
+            {
+                Explain(steps, waiting);
+                hasExplained = true;
+            }
 
-            foreach (var (old, successor) in waiting)
-                console.WriteLine($"{successor?.Name ?? old.Name} isn't ready: {successor?.State ?? "it is missing"}");
-            foreach (var pvc in steps.SelectMany(PvcsCreatedByUp))
-                console.WriteLine($"To create the PVC {pvc} again, run: redisinfra up --refresh");
-            return false;
+            var needsUp = isLate && steps.SelectMany(PvcsCreatedByUp).Any();
+            if (needsUp || !hasTimeLeft)
+                return false;
         }
+    }
+
+    private void Explain(IReadOnlyList<ReplacedPod> steps, List<(ObservedPod Old, ObservedPod? New)> waiting)
+    {
+        foreach (var (old, successor) in waiting)
+            console.WriteLine($"{successor?.Name ?? old.Name} isn't ready: {successor?.State ?? "it is missing"}");
+        foreach (var pvc in steps.SelectMany(PvcsCreatedByUp))
+            console.WriteLine($"To create the PVC {pvc} again, run: redisinfra up --refresh");
+        console.WriteLine(
+            $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
+            + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
+            + $"you run: kubectl delete node {node}\nAll changes are made, so you can interrupt the wait.");
     }
 
     /// <summary>A StatefulSet only creates the PVCs of its templates, whose names end with the pod's name.</summary>

@@ -5,7 +5,6 @@ using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -129,14 +128,7 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         foreach (var plan in plans)
             await plan.Replacer.DeleteAsync(plan.Pods, cancellationToken);
         var areReady = await Task.WhenAll(plans.Select(plan => plan.Replacer.WaitAsync(plan.Pods, cancellationToken)));
-        if (areReady.All(isReady => isReady))
-            return true;
-
-        console.WriteLine(
-            $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
-            + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
-            + $"you run: kubectl delete node {node}");
-        return false;
+        return areReady.All(isReady => isReady);
     }
 
     /// <summary>The plans of the deployments that have pods to replace.</summary>

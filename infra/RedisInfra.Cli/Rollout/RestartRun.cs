@@ -127,7 +127,7 @@ internal sealed class RestartRun(
         string description, Func<Observation, Task<IReadOnlyList<Diagnostic>>> attempt,
         CancellationToken cancellationToken)
     {
-        var wait = new Wait(description, RolloutWork.PodTimeout, TimeSpan.FromSeconds(2), TimeProvider.System);
+        var wait = new Wait(description, deployment.StartTimeout, TimeSpan.FromSeconds(2), TimeProvider.System);
         var shownCodes = new HashSet<string>();
         while (true)
         {

@@ -8,6 +8,7 @@ using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -70,6 +71,13 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The label selector of its pods.</summary>
     public string PodSelector => string.Join(',', Labels.Select(label => $"{label.Key}={label.Value}"));
 
+    private JsonNode? Annotations => Spec.At("template", "metadata", "annotations");
+
+    private TimeSpan StartTimeout =>
+        int.TryParse(Annotations.At(TemplateAnnotation.StartTimeoutKey).Text(), out var seconds)
+            ? TimeSpan.FromSeconds(seconds)
+            : ReadinessOptions.DefaultTimeout;
+
     /// <summary>The Job of a CronJob.</summary>
     public static BackupJob From(JsonObject cronJob) =>
         new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!) { Owner = cronJob.Uid() };
@@ -129,7 +137,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             if (AgentFiles is not null)
                 await client.ApplyAsync(FilesOf(job), null, cancellationToken);
             var timeout = TimeSpan.FromSeconds((job.As<V1Job>().Spec?.ActiveDeadlineSeconds ?? 0) + 60);
-            var waiting = new ReadinessWaiter(client, new() { Timeout = timeout }).WaitAsync(
+            var options = new ReadinessOptions { Timeout = timeout, StartTimeout = StartTimeout };
+            var waiting = new ReadinessWaiter(client, options).WaitAsync(
                 job, text => report(lastLine is { IsLast: false } ? lastLine.Reason : text), cancellationToken);
             var hasEnded = false;
             while (!hasEnded)

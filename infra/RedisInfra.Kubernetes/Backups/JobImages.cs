@@ -13,16 +13,12 @@ internal static class JobImages
     /// <param name="reasons">Why its pod isn't ready.</param>
     public static IEnumerable<Diagnostic> FindUnavailable(BackupJob job, IReadOnlyList<NotReadyReason> reasons)
     {
-        var failedPulls = reasons.Where(reason => reason.Kind == ReasonKind.ImagePull).ToList();
-        var pod = job.Spec.At("template", "spec");
-        foreach (var container in pod.At("initContainers").Items().Concat(pod.At("containers").Items()))
+        foreach (var reason in reasons.Where(reason => reason.Kind == ReasonKind.ImagePull))
         {
-            var image = $"image \"{container["image"].Text()}\"";
-            var hasFailed = failedPulls.Exists(reason => reason.Message.StartsWith(image, StringComparison.Ordinal));
-            if (hasFailed && SettingOf(container["name"].Text(), job.ReadSettings()) is { } setting)
+            if (SettingOf(reason.Container, job.ReadSettings()) is { } setting)
             {
                 yield return BackupErrors.ImageUnavailable.At(
-                    job.Name, $"The {image} can't be pulled.",
+                    job.Name, $"The image of the container {reason.Container} can't be pulled.",
                     remedy: $"Set {setting} to a copy in a registry that works, or correct pod.pullSecrets.");
             }
         }

@@ -24,7 +24,7 @@ internal static class ContainerDiagnosis
                 // "Back-off pulling image" doesn't help. The event before it has the registry's message.
                 var cause = events.Find(IsFailedPull)?.OneLine() ?? KubeErrors.OneLine(message);
                 return new(
-                    ReasonKind.ImagePull, pod.Name(), $"image \"{ImageOf(pod, name)}\" can't be pulled: {cause}");
+                    ReasonKind.ImagePull, pod.Name(), $"image \"{ImageOf(pod, name)}\" can't be pulled: {cause}", name);
 
             // On a busy node, the kubelet may not have read a Secret or a ConfigMap yet. It tries again by itself.
             case "CreateContainerConfigError" when IsCacheUnsynced(message):

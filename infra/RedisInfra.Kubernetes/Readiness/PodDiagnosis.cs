@@ -145,9 +145,6 @@ public static class PodDiagnosis
     {
         string?[] parts = [pod.Status.Reason, pod.Status.Message];
         var details = string.Join(": ", parts.Where(part => !string.IsNullOrEmpty(part)));
-        if (pod.Status.Reason == "NodePorts" || IsAboutPorts(details))
-            return new(ReasonKind.PortClash, pod.Name(), $"a host port is taken: {details}");
-
         if (Statuses(pod).FirstOrDefault(ContainerDiagnosis.HasFailed) is { } container)
         {
             var exit = ContainerDiagnosis.DescribeExit(container.Name, container.State.Terminated);
@@ -160,14 +157,7 @@ public static class PodDiagnosis
     private static List<NotReadyReason> DiagnoseScheduling(
         V1Pod pod, string message, IReadOnlyList<Corev1Event> events)
     {
-        // With these events, Cluster Autoscaler and Karpenter say that a node is on its way.
-        if (events.About("Pod", pod.Name()).Any(entry => entry.Reason is "TriggeredScaleUp" or "Nominated"))
-            return [];
-
         var details = message.TrimEnd('.');
-        if (IsAboutPorts(message))
-            return [new(ReasonKind.PortClash, pod.Name(), $"a host port is taken on every node: {details}")];
-
         List<NotReadyReason> reasons = [new(ReasonKind.Unschedulable, pod.Name(), $"no node takes the pod: {details}")];
         var isAboutStorage = message.Contains("PersistentVolumeClaim", StringComparison.OrdinalIgnoreCase)
             || message.Contains("storageclass", StringComparison.Ordinal);
@@ -197,7 +187,4 @@ public static class PodDiagnosis
         .Where(entry => entry.Reason is "FailedMount" or "FailedAttachVolume" or "FailedMapVolume")
         .Select(entry => entry.Message ?? "")
         .Where(message => !ContainerDiagnosis.IsCacheUnsynced(message));
-
-    private static bool IsAboutPorts(string message) =>
-        message.Contains("free ports for the requested pod ports", StringComparison.Ordinal);
 }

@@ -5,8 +5,10 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// <summary>When a <see cref="ReadinessWaiter"/> stops waiting.</summary>
 public sealed record ReadinessOptions
 {
-    private static readonly TimeSpan s_defaultTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pvcTimeout = TimeSpan.FromMinutes(5);
+
+    /// <summary>The time for a pod to get its node, its disks and its images, and to become ready.</summary>
+    public static TimeSpan DefaultTimeout { get; } = TimeSpan.FromMinutes(10);
 
     /// <value>
     /// The limit of the whole wait; default as in the official provider: 5 min for a PersistentVolumeClaim, 10 min for
@@ -24,16 +26,16 @@ public sealed record ReadinessOptions
     public TimeSpan ShortGrace { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <value>
-    /// The grace period for failing probes. Null, the default, waits until the timeout, because a Redis server isn't
-    /// ready while it loads its data.
+    /// The grace period for what Kubernetes retries: nodes, disks and images. Null, the default, waits until the
+    /// timeout. A Job needs it, because its timeout also covers its work.
     /// </value>
-    public TimeSpan? ProbeGrace { get; init; }
+    public TimeSpan? StartTimeout { get; init; }
 
     /// <value>Whether an object that isn't ready has already done all that the caller needs; by default never.</value>
     public Func<JsonObject, bool> IsDone { get; init; } = _ => false;
 
     internal TimeSpan TimeoutOf(JsonObject target) =>
-        Timeout ?? (target.Kind() == "PersistentVolumeClaim" ? s_pvcTimeout : s_defaultTimeout);
+        Timeout ?? (target.Kind() == "PersistentVolumeClaim" ? s_pvcTimeout : DefaultTimeout);
 
     /// <summary>The grace period of a reason; null if the reason never ends the wait before the timeout.</summary>
     internal TimeSpan? GraceOf(NotReadyReason reason) => reason.Kind switch
@@ -41,8 +43,10 @@ public sealed record ReadinessOptions
         ReasonKind.Failed => TimeSpan.Zero,
         ReasonKind.ImageName or ReasonKind.NodeDown => Min(ShortGrace, Grace),
         ReasonKind.Refused when IsFinal(reason.Message) => Min(ShortGrace, Grace),
-        ReasonKind.Volume when reason.IsFinal => Min(ShortGrace, Grace),
-        ReasonKind.Probe => ProbeGrace,
+        _ when reason.IsFinal => Min(ShortGrace, Grace),
+        _ when reason.IsRetried => StartTimeout,
+        // A Redis server isn't ready while it loads its data.
+        ReasonKind.Probe => null,
         _ => Grace,
     };
 

@@ -94,6 +94,8 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
             }
         }
 
+        if (reasons.Exists(reason => reason.IsRetried))
+            lines.Add("  If the cluster only needs more time, raise pod.startTimeout.");
         return new ReadinessException(string.Join('\n', lines), reasons, isTimeout, target);
     }
 

@@ -21,9 +21,6 @@ public enum ReasonKind
     /// <summary>No node takes the pod.</summary>
     Unschedulable,
 
-    /// <summary>A port of the node is in use.</summary>
-    PortClash,
-
     /// <summary>A PVC gets no volume: no such storage class, or no volume that fits.</summary>
     Pvc,
 
@@ -36,6 +33,6 @@ public enum ReasonKind
     /// <summary>The pod's node isn't ready, and nothing replaces the pod soon.</summary>
     NodeDown,
 
-    /// <summary>A permanent failure: of a pod, a job, or a rollout that exceeded its own deadline.</summary>
+    /// <summary>A permanent failure: of a pod or a Job.</summary>
     Failed,
 }

@@ -47,9 +47,6 @@ internal static class WorkloadRules
 
         var status = deployment.Status ?? new();
         var progressing = status.Conditions?.FirstOrDefault(condition => condition.Type == "Progressing");
-        if (progressing?.Reason == "ProgressDeadlineExceeded")
-            reasons.Add(new(ReasonKind.Failed, deployment.Name(), $"the rollout is too slow: {progressing.Message}"));
-
         var updated = status.UpdatedReplicas ?? 0;
         var hasOldPods = (status.Replicas ?? 0) > updated;
         var isRolledOut = updated >= desired && !hasOldPods && (status.AvailableReplicas ?? 0) >= updated;

@@ -71,13 +71,6 @@ public static class DataErrors
         Cause: "",
         Remedy: "Have the quota raised, or request fewer resources.");
 
-    public static readonly DiagnosticDescriptor NoSuitableNode = new(
-        "RI4812",
-        Text: "No node accepts the new pods, or no node is large enough.",
-        Cause: "",
-        Remedy: "Add a suitable node first, or roll back the change. With an autoscaler, see "
-            + "docs/reference/changes.md#allow-a-change.");
-
     public static readonly DiagnosticDescriptor TestPodFailed = new(
         "RI4813",
         Text: "A pod that tries the new image, agent and settings, or that reads an existing volume, has failed.",

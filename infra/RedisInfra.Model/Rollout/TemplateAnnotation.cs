@@ -8,4 +8,7 @@ public static class TemplateAnnotation
 
     /// <summary>On a pod: the digest of its configuration and scripts.</summary>
     public const string FilesKey = "redisinfra.io/config-digest";
+
+    /// <summary>The declared seconds for which commands wait for the pod of a Job to start.</summary>
+    public const string StartTimeoutKey = "redisinfra.io/start-timeout";
 }

@@ -1,5 +1,6 @@
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Storage;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
@@ -73,7 +74,8 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         List<string> foreign = [.. change.OldOutputs.Read<string[]>(ForeignName) ?? []];
         foreach (var exports in TrialsOf(change))
         {
-            var findings = await probe.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, either.Token);
+            var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
+            var findings = await probe.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, timeout, either.Token);
             folders.AddRange(findings.Folders.SelectMany(NameRanges.Expand));
             foreign.AddRange(findings.ForeignFolders.SelectMany(NameRanges.Expand));
         }

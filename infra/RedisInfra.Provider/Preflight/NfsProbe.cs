@@ -43,7 +43,8 @@ internal sealed class NfsProbe(
     /// <returns>The findings, which have no faults.</returns>
     /// <exception cref="DiagnosticException">An export can't be used, or the pod can't run.</exception>
     public async Task<ExportFindings> TryAsync(
-        DeclaredPod template, IReadOnlyList<DeclaredExport> exports, CancellationToken cancellationToken)
+        DeclaredPod template, IReadOnlyList<DeclaredExport> exports, TimeSpan timeout,
+        CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(settings, cancellationToken);
         // With new names, neither the events nor the terminating objects of an earlier run get in the way.
@@ -57,7 +58,10 @@ internal sealed class NfsProbe(
             foreach (var volume in probe.Volumes)
                 await client.WriteAsync(volume, settings, cancellationToken);
             // An injected sidecar keeps the pod from completing, so the wait ends as soon as there are findings.
-            var testPod = new TestPod(environment, settings, client) { IsDone = pod => FindingsOf(pod) is not null };
+            var testPod = new TestPod(environment, settings, client, timeout)
+            {
+                IsDone = pod => FindingsOf(pod) is not null,
+            };
             var (findings, failure) = await testPod.CallAsync(probe.Pod, ReadFindingsAsync, Report, cancellationToken);
             if (findings is null)
                 throw new DiagnosticException(await ExplainAsync(client, name, exports, failure, cancellationToken));

@@ -39,7 +39,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
-        List<Diagnostic> findings = [.. changed, .. found];
+        foreach (var warning in found.Where(finding => finding.Severity != Severity.Error))
+            await log.WarnAsync(urn, $"{warning}");
+        List<Diagnostic> findings = [.. changed, .. found.Where(finding => finding.Severity == Severity.Error)];
         // An unreachable cluster isn't reported here: it was reported above, or will be by the search for unready pods.
         var conflicts = await environment.AskAsync(
             Timeouts.Preview, deadline => ForeignObjects.FindAsync(environment, recorded, allNeeds, deadline),

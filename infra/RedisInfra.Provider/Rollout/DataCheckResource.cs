@@ -4,6 +4,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
@@ -120,7 +121,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
         var phase = StopPhases.Between(change.OldOutputs, change.Inputs.Bag);
-        var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase };
+        var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
+        var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase, StartTimeout = timeout };
         var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
         var client = await environment.OpenKubernetes(declared.Kubernetes, either.Token);
         var review = new RestartReview(environment, declared, client);
@@ -250,6 +252,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await log.WarnAsync(urn, $"{FinalSave.Warning(slowPod)}");
         if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
             await log.InfoAsync(urn, EffectKind.Data, conversion);
+        if (restart is { MissingNode: { } missing, NeedsTestPod: true })
+            await log.WarnAsync(urn, $"{missing} No server restarts until a test pod of that size has got a node.");
         if (restart.TestPodQuestion is { } open)
             await log.InfoAsync(urn, EffectKind.Unknown, $"a test pod shows, before any restart, {open}");
         await log.UncheckedAsync(urn, "the data", DataRules.Unasked(restart.Servers));

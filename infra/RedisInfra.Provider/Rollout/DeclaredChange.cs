@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Rollout;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
@@ -28,6 +29,9 @@ internal sealed record DeclaredChange(DataCheckSpec Spec, KubernetesSettings Kub
 
     /// <summary>Whether the change stops or starts the servers.</summary>
     public StopPhase Phase { get; init; }
+
+    /// <summary>The time for a test pod to become ready.</summary>
+    public TimeSpan StartTimeout { get; init; } = ReadinessOptions.DefaultTimeout;
 
     /// <summary>
     /// Reads the inputs; null while the spec, the pod spec or the cluster is unknown. Digests and annotations may be

@@ -17,7 +17,6 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
 {
     private const decimal TestPodMemory = 128 << 20;
-    private const int MaxLifetimeSeconds = 900;
 
     /// <summary>
     /// The volumes with files that a server reads when it starts. All other volumes hold data, or positions in that
@@ -86,7 +85,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     /// A small pod that becomes ready if the server starts. No Service or workload selects it. It has none of the
     /// user's sidecars, because they would mistake its empty server for a real member.
     /// </summary>
-    public JsonObject AsTestPod(string @namespace, string name)
+    /// <param name="isFullSize">Whether it requests as much as a real pod, and so needs as large a node.</param>
+    public JsonObject AsTestPod(string @namespace, string name, bool isFullSize = false)
     {
         var pod = Pod(
             @namespace, name,
@@ -109,11 +109,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
                 .Add(new JsonObject { ["name"] = NameOf(volume), ["mountPath"] = $"/trial/{NameOf(volume)}" });
         }
 
-        var memory = $"{Math.Min(TestPodMemory, PodResources.MemoryLimit(TypedSpec)):0}";
-        var resources = server["resources"]!;
-        resources["requests"]!["memory"] = memory;
-        resources["limits"]!["memory"] = memory;
-        resources["requests"]!["cpu"] = "10m";
+        SetResources(server, isFullSize);
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
         if (agent is null)
             return pod;
@@ -135,8 +131,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     }
 
     /// <summary>
-    /// Changes a copy of the declared pod so that it runs only once and has a deadline, no Service or workload selects
-    /// it, and it is scheduled regardless of where the servers' pods run.
+    /// Changes a copy of the declared pod so that it runs only once, no Service or workload selects it, and it is
+    /// scheduled regardless of where the servers' pods run.
     /// </summary>
     public static void MakeShortLived(JsonObject pod, string instance, string component)
     {
@@ -147,7 +143,6 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         var spec = pod["spec"]!.AsObject();
         spec["restartPolicy"] = "Never";
         spec["terminationGracePeriodSeconds"] = 0;
-        spec["activeDeadlineSeconds"] = MaxLifetimeSeconds;
         spec.Remove("topologySpreadConstraints");
         Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
     }
@@ -163,6 +158,22 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         ["timeoutSeconds"] = 5,
         ["failureThreshold"] = 120,
     };
+
+    /// <summary>At its full size, the server also requests what the user's sidecars would.</summary>
+    private void SetResources(JsonObject server, bool isFullSize)
+    {
+        var spec = TypedSpec;
+        var memory = isFullSize ? RequestOf("memory") : Math.Min(TestPodMemory, PodResources.MemoryLimit(spec));
+        var resources = server["resources"]!;
+        resources["requests"]!["memory"] = $"{memory:0}";
+        resources["requests"]!["cpu"] = isFullSize ? $"{RequestOf("cpu") * 1000:0}m" : "10m";
+        resources["limits"]!["memory"] = $"{memory:0}";
+        if (isFullSize && resources["limits"]!["cpu"] is not null)
+            resources["limits"]!["cpu"] = resources["requests"]!["cpu"]!.DeepClone();
+
+        decimal RequestOf(string resource) => PodResources.Total(spec, spec, "requests", resource)
+            - PodResources.Amount(PodAgent.ContainerIn(spec), "requests", resource);
+    }
 
     /// <param name="volumes">The volumes that the pod keeps.</param>
     /// <param name="other">Creates a substitute for each other mounted volume.</param>

@@ -166,7 +166,8 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
     {
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, pvcs);
         var declared = inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>();
-        var (reply, failure) = await new TestPod(environment, inputs.Kubernetes, client).CallAsync(
+        var testPod = new TestPod(environment, inputs.Kubernetes, client, inputs.StartTimeout);
+        var (reply, failure) = await testPod.CallAsync(
             pod, deadline => client.AskAgentAsync(declared, new AgentCall.DescribeFolders(), deadline), report,
             cancellationToken);
         if (reply?.Folders is { } folders)

@@ -21,7 +21,7 @@ internal sealed class MoveWork(
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     private readonly KubernetesSettings _kubernetes = change.Inputs.Kubernetes;
-    private readonly TimeSpan _timeout = change.TimeoutOr(RolloutWork.PodTimeout);
+    private readonly TimeSpan _timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {

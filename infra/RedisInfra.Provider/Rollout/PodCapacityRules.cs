@@ -95,8 +95,10 @@ internal static class PodCapacityRules
         return requestsMore || !hasSameSelector || losesToleration;
     }
 
-    /// <summary>Null if a node accepts the pod and is large enough. What else runs there isn't counted.</summary>
-    public static Risk? Nodes(string subject, DeclaredPod declared, IEnumerable<V1Node> nodes)
+    /// <summary>
+    /// Why the pod fits none of today's nodes, as a sentence; null if it fits one. What else runs there isn't counted.
+    /// </summary>
+    public static string? MissingNode(DeclaredPod declared, IEnumerable<V1Node> nodes)
     {
         var newSpec = declared.TypedSpec;
         var needs = new SpreadNeed("", 1, "")
@@ -107,10 +109,9 @@ internal static class PodCapacityRules
         var usable = nodes.Select(NodeModels.ToObserved).Where(node => node.Accepts(needs)).ToList();
         if (usable.Any(node => s_resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name))))
             return null;
-        var text = usable.Count == 0
+        return usable.Count == 0
             ? "No node accepts the new pods: none has their labels without a taint that keeps them away."
             : $"Each new pod would need {FormatBoth(Needed)}, and the largest node has {FormatBoth(Largest)}.";
-        return new(RiskKind.Doubt, DataErrors.NoSuitableNode.At(subject, text));
 
         decimal Largest(string name) => usable.Max(node => node.Allocatable.GetValueOrDefault(name));
 

@@ -40,7 +40,7 @@ internal static class PodResources
         (spec?.InitContainers ?? []).Where(container => container.RestartPolicy is not null)
             .Concat(spec?.Containers ?? []);
 
-    private static decimal Amount(V1Container? container, string side, string resource)
+    public static decimal Amount(V1Container? container, string side, string resource)
     {
         var quantities = side == "limits" ? container?.Resources?.Limits : container?.Resources?.Requests;
         return quantities.Find(resource)?.ToDecimal() ?? 0;

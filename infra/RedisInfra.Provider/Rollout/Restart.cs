@@ -32,10 +32,13 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>Why the dry run of the new pods got no answer; null if it got one, or wasn't needed.</summary>
     public FailureReason? DryRunFailure { get; init; }
 
+    /// <summary>Why the new pods fit none of today's nodes; null if they do. An autoscaler may add a node.</summary>
+    public string? MissingNode { get; init; }
+
     /// <summary>
     /// Whether a test pod must run first. This is the case if ready servers restart with an image or an agent that none
     /// of them runs yet, with another pull policy or other pull secrets, or with other modules or additions to the pod.
-    /// It is also the case if a server without replicas restarts with another redis.conf.
+    /// It is also the case if they need a new node, or if a server without replicas restarts with another redis.conf.
     /// </summary>
     public bool NeedsTestPod
     {
@@ -43,7 +46,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
         {
             if (!Pods.Any(PodDiagnosis.IsReady))
                 return false;
-            if (HasNewImage || HasNewAgent)
+            if (HasNewImage || HasNewAgent || MissingNode is not null)
                 return true;
             if (HasOtherPull || HasOtherModules || HasOtherAdditions)
                 return true;
@@ -76,11 +79,9 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
         }
     }
 
-    private bool HasNewImage => !Pods.Any(
-        pod => PodDiagnosis.IsReady(pod) && PodResources.ServerOf(pod.Spec)?.Image == Inputs.Spec.Image);
+    private bool HasNewImage => IsNew(spec => PodResources.ServerOf(spec)?.Image);
 
-    private bool HasNewAgent => !Pods.Any(
-        pod => PodDiagnosis.IsReady(pod) && Agent(pod.Spec) == Agent(Inputs.Pod.TypedSpec));
+    private bool HasNewAgent => IsNew(AgentProgram) || IsNew(spec => PodAgent.ContainerIn(spec)?.Image);
 
     private bool HasOtherPull => OldInputs is not null && Pull(OldInputs.Pod) != Pull(Inputs.Pod);
 
@@ -88,18 +89,22 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
 
     private bool HasOtherAdditions => OldInputs is not null && OldInputs.Pod.Additions != Inputs.Pod.Additions;
 
+    /// <summary>The ready pods alone can't tell that, because a webhook may rewrite their image names.</summary>
+    private bool IsNew(Func<V1PodSpec?, string?> read)
+    {
+        var declared = read(Inputs.Pod.TypedSpec);
+        var wasDeclared = OldInputs is not null && Reverted.Count == 0 && read(OldInputs.Pod.TypedSpec) == declared;
+        return !wasDeclared && !Pods.Any(pod => PodDiagnosis.IsReady(pod) && read(pod.Spec) == declared);
+    }
+
     private bool HasOtherFiles(V1Pod pod) =>
         pod.GetAnnotation(TemplateAnnotation.FilesKey) != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];
 
     private static long MaxMemoryOf(RunningServer server) =>
         server.Pod.Server is ServerData.RedisServer redis ? redis.Summary.MaxMemory : server.MaxMemory;
 
-    /// <summary>The agent's program, and the image with the runtime that must be able to start it.</summary>
-    private static (string? Secret, string? Image) Agent(V1PodSpec? spec)
-    {
-        var program = spec?.Volumes?.FirstOrDefault(volume => volume.Name == PodLayout.Agent);
-        return (program?.Secret?.SecretName, PodAgent.ContainerIn(spec)?.Image);
-    }
+    private static string? AgentProgram(V1PodSpec? spec) =>
+        spec?.Volumes?.FirstOrDefault(volume => volume.Name == PodLayout.Agent)?.Secret?.SecretName;
 
     private static string Pull(DeclaredPod pod) =>
         $"{DeclaredPod.ServerOf(pod.Spec)["imagePullPolicy"]} {pod.Spec["imagePullSecrets"]}";

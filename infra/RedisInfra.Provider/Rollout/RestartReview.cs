@@ -48,7 +48,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
         if (needsOtherNodes && await client.ListIfAllowedAsync<V1Node>(cancellationToken) is { } nodes)
-            risks.Add(PodCapacityRules.Nodes(inputs.Subject, inputs.Pod, nodes));
+            restart = restart with { MissingNode = PodCapacityRules.MissingNode(inputs.Pod, nodes) };
         return restart with { Risks = [.. risks.OfType<Risk>()] };
     }
 
@@ -114,8 +114,9 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     public async Task<Restart> TryAsync(
         Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
-        var (summary, failure) = await new TestPod(environment, inputs.Kubernetes, client).RunAsync(
-            inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
+        var pod = inputs.Pod.AsTestPod(Namespace, NameFor("trial"), isFullSize: restart.MissingNode is not null);
+        var (summary, failure) = await new TestPod(environment, inputs.Kubernetes, client, inputs.StartTimeout)
+            .RunAsync(pod, inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
             Risk failed = new(RiskKind.Doubt, DataErrors.TestPodFailed.At(

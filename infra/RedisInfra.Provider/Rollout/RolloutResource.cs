@@ -122,7 +122,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             await pods.TryDeleteAsync(crashed, cancellationToken);
 
         var names = changed.Except(absent.Select(pod => pod.StatefulSet ?? ""));
-        var timeout = change.TimeoutOr(RolloutWork.PodTimeout);
+        var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
         try
         {
             await pods.AwaitSetsAsync(names, timeout, text => log.Progress(change.Urn, text), cancellationToken);

@@ -24,14 +24,11 @@ internal sealed class RolloutWork(
     /// <summary>The reason why no pod restarts while another pod is absent.</summary>
     public const string NeedsAllPods = "The change restarts pods, and a pod only restarts while all others are ready.";
 
-    /// <summary>The time limit for one pod, as in the official provider for Kubernetes.</summary>
-    public static readonly TimeSpan PodTimeout = TimeSpan.FromMinutes(10);
-
     /// <summary>How long to retry a pod that can't be deleted safely. Its replica may just be connecting.</summary>
     private static readonly TimeSpan s_copyTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
-    private readonly TimeSpan _timeout = change.TimeoutOr(PodTimeout);
+    private readonly TimeSpan _timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
     private readonly ConcurrentQueue<string> _done = [];
 
     /// <summary>The pods that this round has deleted, with the UIDs that they had.</summary>

@@ -10,9 +10,11 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
-internal sealed class TestPod(ProviderEnvironment environment, KubernetesSettings settings, IKubeClient client)
+/// <param name="timeout">The time for the pod to become ready.</param>
+internal sealed class TestPod(
+    ProviderEnvironment environment, KubernetesSettings settings, IKubeClient client, TimeSpan timeout)
 {
-    private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_callTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Whether the pod can be called although it isn't ready; by default never.</summary>
@@ -43,13 +45,14 @@ internal sealed class TestPod(ProviderEnvironment environment, KubernetesSetting
         CancellationToken cancellationToken)
     {
         var address = new KubeObjectRef("v1", "Pod", pod.Namespace()!, pod.Name(), "");
-        // A run that was killed may have left a pod with this name.
+        // A run that was killed may have left a pod with this name. Its deadline has stopped such a pod.
+        pod["spec"]!["activeDeadlineSeconds"] = (int)(timeout + s_callTimeout).TotalSeconds;
         await DeleteAsync(address, cancellationToken);
         try
         {
             await client.WriteAsync(pod, settings, cancellationToken);
             var created = await client.GetAsync(address, cancellationToken) ?? pod;
-            var options = new ReadinessOptions { Timeout = s_readyTimeout, IsDone = live => IsDone(live.As<V1Pod>()) };
+            var options = new ReadinessOptions { Timeout = timeout, IsDone = live => IsDone(live.As<V1Pod>()) };
             await client.WaitAsync(created, options, report, cancellationToken);
             return (await call(cancellationToken), null);
         }

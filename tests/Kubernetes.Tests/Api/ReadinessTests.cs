@@ -13,6 +13,7 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
         Timeout = TimeSpan.FromSeconds(120),
         Grace = TimeSpan.FromSeconds(2),
         ShortGrace = TimeSpan.FromSeconds(1),
+        StartTimeout = TimeSpan.FromSeconds(2),
     };
 
     /// <summary>For what is to get ready: on a busy machine a reason that passes may stay for seconds.</summary>
@@ -67,9 +68,10 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
         var set = Manifests.StatefulSet("probe", more: """
             "readinessProbe":{"exec":{"command":["sh","-c","echo LOADING; exit 1"]},"periodSeconds":1}
             """);
-        var failed = await FailAsync(set, s_quick with { ProbeGrace = TimeSpan.FromSeconds(1) });
-        AssertReason(failed, ReasonKind.Probe, "Readiness probe failed: LOADING");
-        failed = await FailAsync(set, s_quick with { Timeout = TimeSpan.FromSeconds(4) });
+        await _client.ApplyAsync(set, null, default);
+        await Poll.UntilAsync(
+            async () => (await ns.KubectlAsync("get", "events")).Contains("LOADING"), Poll.Healing, () => "a probe");
+        var failed = await FailAsync(set, s_quick with { Timeout = TimeSpan.FromSeconds(4) });
         Assert.True(failed.IsTimeout);
         AssertReason(failed, ReasonKind.Probe, "Readiness probe failed: LOADING");
         Assert.Contains("isn't ready after 4 s: 0 of 1 pods ready; probe-0: running, not ready", failed.Message);
@@ -95,7 +97,7 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
             [{"metadata":{"name":"data"},"spec":{"storageClassName":"missing","accessModes":["ReadWriteOnce"],
               "resources":{"requests":{"storage":"1Gi"}}}}]
             """);
-        var failed = await FailAsync(set, s_quick with { Grace = TimeSpan.FromSeconds(8) });
+        var failed = await FailAsync(set, s_quick with { StartTimeout = TimeSpan.FromSeconds(8) });
         AssertReason(failed, ReasonKind.Pvc, "storageclass.storage.k8s.io \"missing\" not found");
 
         var claim = Manifests.Parse("""
@@ -121,7 +123,7 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
     {
         var set = await _client.ApplyAsync(
             Manifests.StatefulSet("deleted", image: "localhost:1/none:1"), null, default);
-        var waiting = WaitAsync(set, s_quick with { Grace = TimeSpan.FromSeconds(50) });
+        var waiting = WaitAsync(set, s_patient);
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         while (_output.IsEmpty)
             await Task.Delay(20, deadline.Token);

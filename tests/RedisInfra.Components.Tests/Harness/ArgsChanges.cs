@@ -40,6 +40,7 @@ internal static class ArgsChanges
         ["RuntimeClass"] = pod => pod.RuntimeClass = "gvisor",
         ["ServiceAccount"] = pod => pod.ServiceAccount = "own",
         ["ServiceAccountAnnotations"] = pod => pod.ServiceAccountAnnotations = new() { ["a"] = "b" },
+        ["StartTimeout"] = pod => pod.StartTimeout = TimeSpan.FromMinutes(30),
         ["GracePeriod"] = pod => pod.GracePeriod = TimeSpan.FromMinutes(9),
         ["Sidecars"] = pod => pod.Sidecars = [new() { Name = "logs", Image = "logs:1" }],
         ["InitContainers"] = pod => pod.InitContainers = [new() { Name = "fetch", Image = "fetch:1" }],

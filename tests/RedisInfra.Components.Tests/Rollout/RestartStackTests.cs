@@ -1,4 +1,5 @@
 using System.Net;
+using k8s.Models;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
@@ -118,6 +119,26 @@ public sealed class RestartStackTests
         var stack = await DeployAsync("sentinel", "storage: { ephemeral: { sizeLimit: 500Mi } }");
 
         await stack.RefusesAsync("storage: { ephemeral: { sizeLimit: 16Mi } }", "RI4815 ", "sizeLimit is 16.0 MiB");
+    }
+
+    [Fact]
+    public async Task Up_PodFitsNoneOfTodaysNodes_RestartsOnlyAfterATestPodOfThatSizeHasRun()
+    {
+        const string Change = "resources: { memory: 512Gi }";
+        var stack = await DeployAsync("standalone");
+        List<decimal> tried = [];
+        stack.Cluster.WhyNotReady = pod =>
+        {
+            tried.Add(pod.As<V1Pod>().Spec.Containers[0].Resources.Requests["memory"].ToDecimal());
+            return new ReadinessException("no node takes the pod", [], isTimeout: true, pod);
+        };
+
+        (await stack.PreviewAsync(Change)).Says("until a test pod of that size has got a node");
+        await stack.UpFailsAsync(Change, "RI4813 ", "no node takes the pod", "No pod was restarted");
+        Assert.Equal([512L << 30], tried);
+
+        stack.Cluster.WhyNotReady = _ => null;
+        (await stack.UpAsync(Change)).Says("1 pod restarted");
     }
 
     [Theory]

@@ -36,24 +36,12 @@ public sealed class PodDiagnosisTests
     [InlineData("probe", ReasonKind.Probe, "container \"redis\": Readiness probe failed: LOADING")]
     [InlineData("secret", ReasonKind.ContainerConfig,
         "container \"redis\" can't be created: secret \"missing\" not found")]
-    [InlineData("port-b", ReasonKind.PortClash, "a host port is taken on every node: 0/1 nodes are available: "
-        + "1 node(s) didn't have free ports for the requested pod ports")]
     public void Diagnose_RecordedPod_GivesTheReason(string name, ReasonKind kind, string message)
     {
         var recorded = Recorded.Load(name);
         var reason = Assert.Single(PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events));
         Assert.Equal((kind, name, message), (reason.Kind, reason.About, reason.Message));
         Assert.False(PodDiagnosis.IsReady(recorded.Pod));
-    }
-
-    [Theory]
-    [InlineData("TriggeredScaleUp")]
-    [InlineData("Nominated")]
-    public void Diagnose_AutoscalerAddsANode_IsNoReason(string reason)
-    {
-        var pod = new V1ObjectReference { Kind = "Pod", Name = "cpu" };
-        var scaleUp = new Corev1Event { Reason = reason, InvolvedObject = pod };
-        Assert.Empty(PodDiagnosis.Diagnose(Recorded.Load("cpu").Pod, [scaleUp]));
     }
 
     [Theory]

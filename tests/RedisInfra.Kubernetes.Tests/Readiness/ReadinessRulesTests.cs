@@ -85,13 +85,6 @@ public sealed class ReadinessRulesTests
         Assert.Equal(isReady, ReadinessRules.Check(o, s_none).IsReady);
     }
 
-    [Fact]
-    public void Check_DeploymentPastItsDeadline_HasFailed()
-    {
-        var state = ReadinessRules.Check(Deployment(1, 1, 0, "ProgressDeadlineExceeded"), s_none);
-        Assert.Contains(state.Reasons, r => r.Kind == ReasonKind.Failed);
-    }
-
     [Theory]
     [InlineData("""{"selector":{"a":"b"},"clusterIP":"10.0.0.1"}""", true)]
     [InlineData("""{"selector":{"a":"b"},"clusterIP":"None"}""", false)]

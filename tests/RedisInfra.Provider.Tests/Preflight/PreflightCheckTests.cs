@@ -62,14 +62,13 @@ public sealed class PreflightCheckTests
     }
 
     [Fact]
-    public async Task Check_NewButTheComponentStands_IsRefusedLikeAnyOther()
+    public async Task Check_TooFewNodesForARequiredSpread_IsOnlyAWarning()
     {
-        _cluster.Add("Service", "cache");
         _cluster.Objects.Remove("Node /b");
 
-        var failure = Assert.Single(await CheckAsync(Needs()));
+        Assert.Empty(await CheckAsync(Needs()));
 
-        Assert.StartsWith("RI4602 RedisCluster \"cache\": Spread = Required keeps 2 members apart", failure.Reason);
+        Assert.Contains("RI4602 RedisCluster \"cache\": Spread = Required keeps 2 ", Assert.Single(_engine.Lines));
     }
 
     [Fact]

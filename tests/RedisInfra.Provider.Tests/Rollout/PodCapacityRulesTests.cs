@@ -53,7 +53,7 @@ public sealed class PodCapacityRulesTests
     [InlineData("3Gi", "", "would need 3.0 GiB of memory and 0.25 CPU, and the largest node has 2.0 GiB")]
     [InlineData("3Gi", "\"tolerations\": [ { \"key\": \"big\" } ],", null)]
     [InlineData("256Mi", "\"nodeSelector\": { \"disk\": \"ssd\" },", "No node accepts")]
-    public void Nodes_OneMustTakeThePodAndBeLargeEnough(string memory, string more, string? why)
+    public void MissingNode_OneMustTakeThePodAndBeLargeEnough(string memory, string more, string? why)
     {
         JsonObject[] nodes =
         [
@@ -64,11 +64,25 @@ public sealed class PodCapacityRulesTests
                 """),
         ];
 
-        var risk = PodCapacityRules.Nodes("q", Declared(memory, more), nodes.Select(KubeModels.As<V1Node>));
+        var missing = PodCapacityRules.MissingNode(Declared(memory, more), nodes.Select(KubeModels.As<V1Node>));
 
         Assert.True(PodCapacityRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
-        Assert.Equal(why is null, risk is null);
-        Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
+        Assert.Equal(why is null, missing is null);
+        Assert.Contains(why ?? "", missing ?? "");
+    }
+
+    [Fact]
+    public void AsTestPod_FullSize_RequestsAsMuchAsThePodWithItsSidecars()
+    {
+        var declared = Declared("4Gi", """
+            "initContainers": [
+              { "name": "tunnel", "restartPolicy": "Always", "resources": { "requests": { "cpu": "1" } } } ],
+            """);
+
+        var spec = declared.AsTestPod("prod", "q-trial", isFullSize: true).As<V1Pod>().Spec;
+
+        Assert.Equal(4L << 30, PodResources.Total(spec, spec, "requests", "memory"));
+        Assert.Equal(1.25m, PodResources.Total(spec, spec, "requests", "cpu"));
     }
 
     [Fact]

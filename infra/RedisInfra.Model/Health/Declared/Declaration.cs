@@ -25,6 +25,9 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStopped { get; init; }
 
+    /// <summary>How long commands wait for a pod to become ready; null for the default.</summary>
+    public TimeSpan? StartTimeout { get; init; }
+
     /// <summary>The PVCs of a stopped deployment's servers. Null if the deployment runs: its pods name them.</summary>
     public IReadOnlyList<string>? StoppedPvcs { get; init; }
 
