@@ -37,6 +37,8 @@ for folder in lib/kubelet lib/containerd lib/cni log; do
 done
 mount --make-rshared /
 
+# As with containerd 2, containers may open 1,024 files unless they raise that limit.
+ctr oci spec | sed "s/\"hard\": 1024/\"hard\": $(ulimit -Hn)/" > /run/container.json
 supervise containerd containerd -c "$disk/etc/containerd.toml"
 wait_for 60 containerd ctr version
 # containerd gets this image itself, without asking images.py.

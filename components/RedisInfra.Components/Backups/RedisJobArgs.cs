@@ -38,8 +38,8 @@ public abstract class RedisJobArgs : ResourceArgs
     public Input<string>? ScratchStorageClass { get; set; }
 
     /// <summary>
-    /// How much of its node's disk a Job without a PVC may use: its limit of ephemeral storage. 256Mi of that are for
-    /// logs and manifests.
+    /// How much of its node's disk a Job without a PVC may use: its request and limit of ephemeral storage. 256Mi of
+    /// that are for logs and manifests.
     /// </summary>
     /// <value>
     /// Bytes, at least 512Mi; enough for the memory of all masters, or for the files of a restore unless set.

@@ -88,8 +88,13 @@ internal sealed record ClusterExternal(
     private static ServerPorts PortsOf(ClusterScope scope) => ServerPorts.With(scope.Args.Tls);
 
     private static Service Client(
-        ClusterScope scope, RedisExternalArgs args, ClusterMember member, IEnumerable<ServicePortArgs> ports) =>
-        Declare(scope, "external", member, member.Pod, args.ServiceWith(scope.Args.Service.IpFamilyPolicy), ports);
+        ClusterScope scope, RedisExternalArgs args, ClusterMember member, IEnumerable<ServicePortArgs> ports)
+    {
+        var service = ServiceBuilder.Client(
+            args.ServiceWith(scope.Args.Service.IpFamilyPolicy), scope.Meta(member.Pod, "external"),
+            SelectorOf(scope, member), ports);
+        return Declare(scope, "external", member, service);
+    }
 
     /// <summary>
     /// A Service for the other members. Replicas connect to the port that their master announces, which is its node
@@ -101,16 +106,18 @@ internal sealed record ClusterExternal(
         var args = new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy, IsEarly = true };
         var busPorts = ClusterIps.BusPorts.Select(
             port => ServiceBuilder.Port($"bus-{port}", port, RedisClusterDefaults.BusPort));
-        return Declare(scope, "inner", member, $"{member.Pod}-inner", args, ports.Concat(busPorts));
+        var service = ServiceBuilder.Client(
+            args, scope.Meta($"{member.Pod}-inner", "inner"), Labels.WithoutName(SelectorOf(scope, member)),
+            ports.Concat(busPorts));
+        return Declare(scope, "inner", member, service);
     }
 
-    private static Service Declare(
-        ClusterScope scope, string role, ClusterMember member, string name, RedisServiceArgs args,
-        IEnumerable<ServicePortArgs> ports)
+    private static Dictionary<string, string> SelectorOf(ClusterScope scope, ClusterMember member) =>
+        ServiceBuilder.SelectPod(Labels.Selector(scope.Name), member.Pod);
+
+    private static Service Declare(ClusterScope scope, string role, ClusterMember member, ServiceArgs service)
     {
         var podNumber = member.Pod[(scope.Name.Length + 1)..];
-        var selector = ServiceBuilder.SelectPod(Labels.Selector(scope.Name), member.Pod);
-        var service = ServiceBuilder.Client(args, scope.Meta(name, role), selector, ports);
         return new Service(scope.ChildName($"{role}-{podNumber}"), service, scope.Child());
     }
 }

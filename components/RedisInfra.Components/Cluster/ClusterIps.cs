@@ -25,7 +25,7 @@ internal static class ClusterIps
         foreach (var pod in pods)
         {
             var service = new DeclaredObject(Kinds.Service, StableIpsSpec.ServiceOf(pod));
-            scope.Inventory.Add(service with { Selector = ServiceBuilder.SelectPod([], pod) });
+            scope.Inventory.Add(service with { Selector = StableIpsSpec.SelectorOf(pod) });
         }
 
         var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };

@@ -35,7 +35,7 @@ internal static class ServiceBuilder
         {
             ClusterIP = "None",
             PublishNotReadyAddresses = true,
-            Selector = Inputs.Map(selector),
+            Selector = Inputs.Map(Labels.ForService(Labels.WithoutName(selector))),
         };
         if (policy is { } families)
             spec.IpFamilyPolicy = families;
@@ -77,7 +77,11 @@ internal static class ServiceBuilder
     {
         if (LoadBalancerBuilder.Annotations(args) is { } annotations)
             metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
-        var spec = new ServiceSpecArgs { Type = args.Type.ToString(), Selector = Inputs.Map(selector) };
+        var spec = new ServiceSpecArgs
+        {
+            Type = args.Type.ToString(),
+            Selector = Inputs.Map(Labels.ForService(selector)),
+        };
         if (args.IpFamilyPolicy is { } families)
             spec.IpFamilyPolicy = families;
         if (isAlwaysOpen)

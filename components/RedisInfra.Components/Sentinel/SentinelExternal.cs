@@ -27,7 +27,7 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
             number: plainPort, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
         var serviceArgs = ServiceBuilder.Client(
             args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
-            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
+            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.WithoutName(Labels.HaProxySelector(scope.Name)),
             args.WithNodePorts(ports));
         var service = new Service(scope.ChildName("external"), serviceArgs, scope.Child());
 

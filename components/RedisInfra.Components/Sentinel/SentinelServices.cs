@@ -48,7 +48,8 @@ internal static class SentinelServices
     public static Service Read(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("read-service"),
         ServiceBuilder.Client(
-            args, scope.Meta(scope.Layout.ReadName, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
+            args, scope.Meta(scope.Layout.ReadName, Labels.ForHaProxy(scope.Name)),
+            Labels.WithoutComponent(Labels.HaProxySelector(scope.Name)),
             scope.Credentials.Ports.ServicePorts(
                 plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
         scope.ForClients(dependsOn));

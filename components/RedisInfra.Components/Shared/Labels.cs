@@ -69,6 +69,24 @@ internal static class Labels
         return labels;
     }
 
+    /// <summary>
+    /// The selector of a Service. AWS' network plugin only lets a pod reach the IP of a Service if the pod's egress
+    /// rule matches the Service's own selector, and our rule is <see cref="OwnSelector"/>.
+    /// </summary>
+    internal static Dictionary<string, string> ForService(IEnumerable<KeyValuePair<string, string>> selector) =>
+        new(selector, StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+
+    /// <summary>
+    /// A selector for a second Service of the same pods. Policies such as the Deployment Safeguards of AKS refuse two
+    /// Services with equal selectors.
+    /// </summary>
+    internal static Dictionary<string, string> WithoutName(IEnumerable<KeyValuePair<string, string>> selector) =>
+        new(selector.Where(label => label.Key != Name), StringComparer.Ordinal);
+
+    /// <summary>The same for a third Service.</summary>
+    internal static Dictionary<string, string> WithoutComponent(IEnumerable<KeyValuePair<string, string>> selector) =>
+        new(selector.Where(label => label.Key != Component), StringComparer.Ordinal);
+
     /// <summary>These labels, and <see cref="Seed"/>.</summary>
     internal static Dictionary<string, string> WithSeed(Dictionary<string, string> labels) =>
         new(labels, StringComparer.Ordinal) { [Seed] = "true" };

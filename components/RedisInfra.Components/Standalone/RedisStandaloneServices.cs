@@ -29,7 +29,7 @@ internal static class RedisStandaloneServices
         var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
         var args = ServiceBuilder.Client(
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
-            scope.Meta(name, Labels.Create(scope.Name, "restore")), scope.Spec.ServerSelector,
+            scope.Meta(name, Labels.Create(scope.Name, "restore")), Labels.WithoutName(scope.Spec.ServerSelector),
             scope.Credentials.Ports.ServicePorts());
         var service = new Service($"{name}-service", args, scope.Child(server));
         // Mocks of users' tests may return no spec.

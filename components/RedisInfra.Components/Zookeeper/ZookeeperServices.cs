@@ -24,8 +24,6 @@ internal static class ZookeeperServices
             ServiceBuilder.Port("peer", ZookeeperServer.PeerPort),
             ServiceBuilder.Port("election", ZookeeperServer.ElectionPort),
         ];
-        if (scope.Spec.Metrics)
-            ports.Add(ServiceBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return new Service(
             scope.ChildName("servers"),
             ServiceBuilder.Headless(

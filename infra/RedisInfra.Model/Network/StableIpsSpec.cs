@@ -13,4 +13,11 @@ public sealed record StableIpsSpec(
 {
     /// <summary>The name of the Service of a pod.</summary>
     public static string ServiceOf(string pod) => $"{pod}-ip";
+
+    /// <summary>On AWS, members only reach the Service if its selector has the label of their egress rule.</summary>
+    public static Dictionary<string, string> SelectorOf(string pod) => new()
+    {
+        ["statefulset.kubernetes.io/pod-name"] = pod,
+        ["app.kubernetes.io/managed-by"] = "redisinfra",
+    };
 }

@@ -84,6 +84,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         Action<string> report = text => log.Progress(change.Urn, text);
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await JobSizeReview.ShowAsync(log, change);
+        await JobSizeReview.WarnOfLoweredLimitAsync(log, client, change, cancellationToken);
         await DeleteStuckJobsAsync(client, change, cancellationToken);
 
         var key = await ReadKeyAsync(client, change, cancellationToken);

@@ -1,9 +1,12 @@
 using k8s.Models;
 using Pulumi;
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Placement;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -46,6 +49,30 @@ internal static class JobSizeReview
         await log.InfoAsync(change.Urn, $"a test restore {Describe(test, testMemory)}");
         foreach (var warning in spec.Limits.CheckBackup(spec.Name, size.DataBytes))
             await log.WarnAsync(change.Urn, $"{warning}");
+    }
+
+    /// <summary>Warns if the cluster gives a backup Job less of its node's disk than the Job asks for.</summary>
+    public static async Task WarnOfLoweredLimitAsync(
+        EngineLog log, IKubeClient client, Change<DeclaredBackups> change, CancellationToken cancellationToken)
+    {
+        if (ChangedSizeOf(change) is not { } size || size.DiskRequest == size.DiskLimit)
+            return;
+
+        var job = change.Inputs.Job;
+        var pod = new KubeObjectRef("v1", "Pod", job.Namespace, $"{job.Name}-dry-run", "")
+            .With(job.Labels.DeepClone(), "spec", job.WithoutAccount().PodSpec.DeepClone());
+        try
+        {
+            var agent = (await client.DryRunAsync(pod, cancellationToken)).As<V1Pod>().Spec.Containers
+                .First(container => container.Name == PodLayout.Agent);
+            var granted = (long)PodResources.Amount(agent, "limits", JobSize.DiskResource);
+            if (JobLimits.CheckGranted(job.Name, size, granted) is { } warning)
+                await log.WarnAsync(change.Urn, $"{warning}");
+        }
+        catch (KubeException)
+        {
+            // If Kubernetes refuses the pod, the first Job says so.
+        }
     }
 
     /// <summary>The size of a backup Job; null if the update leaves the sizes of all Jobs as they are.</summary>

@@ -58,7 +58,7 @@ internal static class StableIpsObjects
         {
             var spec = new JsonObject
             {
-                ["selector"] = new JsonObject { ["statefulset.kubernetes.io/pod-name"] = pod },
+                ["selector"] = JsonSerializer.SerializeToNode(StableIpsSpec.SelectorOf(pod)),
                 ["publishNotReadyAddresses"] = true,
                 ["ports"] = new JsonArray([.. inputs.Spec.Ports.Select(ToManifest)]),
             };

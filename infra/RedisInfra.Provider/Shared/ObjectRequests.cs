@@ -46,7 +46,8 @@ internal static class ObjectRequests
     }
 
     /// <exception cref="KubeException">The API server would refuse the object.</exception>
-    public static Task DryRunAsync(this IKubeClient client, JsonObject manifest, CancellationToken cancellationToken) =>
+    public static Task<JsonObject> DryRunAsync(
+        this IKubeClient client, JsonObject manifest, CancellationToken cancellationToken) =>
         client.ApplyAsync(manifest, new ApplyOptions { DryRun = true }, cancellationToken);
 
     /// <summary>Deletes the object, if it exists.</summary>

@@ -29,6 +29,17 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
+    public async Task Proxy_InAContainerWithFewOpenFiles_HasRaisedItsLimit()
+    {
+        const string Limits = "ulimit -Sn; grep 'open files' /proc/$(pgrep -o -x nutcracker)/limits";
+        var proxy = (await Project.PodsAsync(ProxyLabel))[0].Name;
+
+        var output = await Project.KubectlAsync("exec", proxy, "--", "sh", "-c", Limits);
+
+        Assert.Matches(@"1024\nMax open files +(\d{5,}) +\1 ", output);
+    }
+
+    [Step]
     public async Task Proxy_IsDeleted_ClientsOnlyConnectAgain()
     {
         var deleted = (await Project.PodsAsync(ProxyLabel))[0].Name;

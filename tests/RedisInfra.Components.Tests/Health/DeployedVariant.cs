@@ -78,7 +78,7 @@ internal sealed class DeployedVariant
 
     private void CreateStableIp(string pod)
     {
-        var selector = new JsonObject { ["statefulset.kubernetes.io/pod-name"] = pod };
+        var selector = StableIpsSpec.SelectorOf(pod);
         var ports = new[] { new { name = "tcp-6379", port = 6379 } };
         Api.Create(Kinds.Service, StableIpsSpec.ServiceOf(pod), new { spec = new { selector, ports } });
     }

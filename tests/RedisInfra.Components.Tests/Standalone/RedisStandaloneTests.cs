@@ -39,11 +39,10 @@ public sealed class RedisStandaloneTests
 
         foreach (var run in new[] { before, after })
         {
-            var onlyFirstPod = run == before ? "statefulset.kubernetes.io/pod-name: cache-0\n" : "";
-            Assert.Equal(
-                ManifestYaml.Write(ServerRun.Map(ServerRun.SpecOf(run, "server")["selector"])["matchLabels"]!)
-                + onlyFirstPod,
-                ManifestYaml.Write(ServerRun.SpecOf(run, "service")["selector"]!));
+            var ofWorkload = ServerRun.Map(ServerRun.Map(ServerRun.SpecOf(run, "server")["selector"])["matchLabels"]);
+            var ofService = ServerRun.Map(ServerRun.SpecOf(run, "service")["selector"]);
+            Assert.All(ofWorkload.Keys.Cast<string>(), key => Assert.Equal(ofWorkload[key], ofService[key]));
+            Assert.Equal(run == before, ofService.Contains("statefulset.kubernetes.io/pod-name"));
         }
 
         Assert.NotEqual(

@@ -103,7 +103,7 @@ public sealed class JobSizeTests
           "volumes": [{ "name": "scratch", "emptyDir": { "sizeLimit": "{{settings.Size?.DiskLimit ?? 1}}" } }],
           "initContainers": [
             { "name": "server", "restartPolicy": "Always", "resources": { "requests": {}, "limits": {} } }],
-          "containers": [{ "resources": { "requests": {}, "limits": {} }, "env": [
+          "containers": [{ "name": "agent", "resources": { "requests": {}, "limits": {} }, "env": [
             { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }] }]
         } } }
         """));

@@ -39,7 +39,7 @@ public sealed record JobLimits
     /// <summary>The bytes of a PVC for the snapshots; null to use the disk of the node.</summary>
     public long? ScratchSize { get; init; }
 
-    /// <summary>The bytes of its node's disk that a Job may use.</summary>
+    /// <summary>The bytes of its node's disk that a Job requests and may use.</summary>
     public long? ScratchLimit { get; init; }
 
     /// <param name="memory">The bytes of memory of all masters, which no snapshots exceed.</param>
@@ -80,6 +80,18 @@ public sealed record JobLimits
                 where, "backups",
                 $"{servers}, so a backup may take longer than the timeout of {Amounts.About(timeout)}."));
         }
+    }
+
+    /// <summary>The warning if Kubernetes lowers the disk limit of a backup Job to so many bytes; else null.</summary>
+    public static Diagnostic? CheckGranted(string where, JobSize size, long granted)
+    {
+        if (granted == 0 || granted >= size.DiskLimit)
+            return null;
+        return Warning(JobSizeErrors.LimitTooSmall.At(
+            where,
+            $"Kubernetes lowers the disk limit of a backup from {Amounts.Bytes(size.DiskLimit)} to "
+            + $"{Amounts.Bytes(granted)}, and evicts a backup whose snapshots are larger.",
+            remedy: "Set backups.scratchLimit, which is also requested, or backups.scratchSize."));
     }
 
     /// <summary>Finds declared limits that are too small for a restore. A doubtful limit is a warning.</summary>
@@ -137,7 +149,9 @@ public sealed record JobLimits
     private JobSize Create(TimeSpan deadline, long dataBytes, long maxRequest)
     {
         var limit = ScratchSize is null ? ScratchLimit ?? (dataBytes + JobSize.Overhead) : JobSize.Overhead;
-        return new(Timeout ?? deadline, Math.Min(limit, maxRequest), limit)
+        // Some clusters, such as GKE Autopilot, lower a limit to its request.
+        var request = ScratchLimit is null ? Math.Min(limit, maxRequest) : limit;
+        return new(Timeout ?? deadline, request, limit)
         {
             PvcBytes = ScratchSize,
             DataBytes = dataBytes,

@@ -26,6 +26,16 @@ public sealed class JobLimitsTests
             (size.Deadline, size.ScratchBytes(), size.DiskRequest));
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(9, false)]
+    public void CheckGranted_ClusterLowersTheLimit_Warns(long gibibytes, bool warns)
+    {
+        var size = new JobLimits().ForBackup(memory: 8L << 30);
+
+        Assert.Equal(warns, JobLimits.CheckGranted("backup", size, gibibytes << 30) is not null);
+    }
+
     [Fact]
     public void ForBackup_WithAPvc_OnlyNeedsTheNodeForLogs()
     {
