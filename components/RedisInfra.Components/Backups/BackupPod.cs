@@ -103,12 +103,7 @@ internal sealed class BackupPod
         if (alias is not null)
             pod.HostAliases = alias;
         if (command is not (BackupLayout.RunCommand or BackupLayout.HoldCommand))
-        {
-            // The agent finds the modules in the server's image.
-            pod.ShareProcessNamespace = true;
             pod.InitContainers.Add(TemporaryServer(source, command));
-        }
-
         if (command == BackupLayout.TestCommand)
             pod.InitContainers.Add(TestServer(source));
 

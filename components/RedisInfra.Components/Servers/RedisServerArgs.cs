@@ -76,7 +76,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public InputMap<string> Config { get; set; } = new();
 
     /// <summary>Redis modules to load.</summary>
-    /// <value>None unless set, except the modules in the official images of Redis 8.</value>
+    /// <value>None unless set, even if the image contains modules.</value>
     [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 

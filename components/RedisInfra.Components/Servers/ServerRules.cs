@@ -1,6 +1,8 @@
+using Pulumi;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
@@ -19,7 +21,7 @@ internal static class ServerRules
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
         DefaultUser(args, violations);
         TlsRules.Check(args.Tls, violations);
-        Check("", args, managed, violations);
+        Check("", args, args.Image, managed, violations);
         MonitoringRules.Check(args.Monitoring, violations);
         BackupRules.Check(args.Backups, name, violations, (null, args.Config));
         RestoreRules.Check("", args.Restore, name, pool: null, violations);
@@ -28,12 +30,14 @@ internal static class ServerRules
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>
     /// <param name="server">The server's arguments.</param>
+    /// <param name="image">The server's image.</param>
     /// <param name="managed">The directives that the component sets itself.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(string prefix, IRedisServer server, ManagedDirectives managed, Violations violations)
+    public static void Check(
+        string prefix, IRedisServer server, Input<string> image, ManagedDirectives managed, Violations violations)
     {
         Persistence(prefix, server.Persistence, violations);
-        Modules(prefix, server.Modules, violations);
+        Modules(prefix, server.Modules, image, violations);
         ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, violations);
         ValueRules.Memory(
             $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory,
@@ -112,21 +116,26 @@ internal static class ServerRules
         }
     }
 
-    private static void Modules(string prefix, IReadOnlyList<RedisModule> modules, Violations violations)
+    private static void Modules(
+        string prefix, IReadOnlyList<RedisModule> modules, Input<string> image, Violations violations)
     {
-        foreach (var (path, args) in modules)
+        foreach (var (name, args) in modules)
         {
-            if (!path.StartsWith('/') || path.Any(c => c is <= ' ' or '"' or '\'' or '\\'))
+            if (OfficialModule.Find(name) is not null)
+            {
+                violations.Check(image, known => CheckHasModule($"{prefix}Modules", name, known, violations));
+            }
+            else if (!name.StartsWith('/') || name.Any(c => c is <= ' ' or '"' or '\'' or '\\'))
             {
                 violations.AddMalformed(
-                    $"{prefix}Modules", path, "an absolute path without spaces or quotes",
-                    "Use the path of the module's file in the image.");
+                    $"{prefix}Modules", name, "the name of a module, or an absolute path without spaces or quotes",
+                    "Use json, search, bloom, timeseries, or the path of the module's file in the image.");
             }
 
             if (args.AsSpan().IndexOfAny('\r', '\n') >= 0)
             {
                 violations.Add(
-                    ArgumentErrors.InvalidValue, $"{prefix}Modules[\"{path}\"].Args", "The value has several lines.",
+                    ArgumentErrors.InvalidValue, $"{prefix}Modules[\"{name}\"].Args", "The value has several lines.",
                     remedy: "Write the module's arguments on one line.");
             }
         }
@@ -134,6 +143,15 @@ internal static class ServerRules
         violations.RequireUnique(
             $"{prefix}Modules", modules.Select(module => module.Path),
             "A server doesn't start if it has to load a module twice.");
+    }
+
+    private static void CheckHasModule(string argument, string module, string image, Violations violations)
+    {
+        if (ServerVersion.OfImage(image) is not ({ IsValkey: true } or { Major: < 8 }))
+            return;
+        violations.Add(
+            ArgumentErrors.InvalidValue, argument, $"The image {image} doesn't contain the module {module}.",
+            remedy: "Use Redis 8, or the path of the module's file in an image that has it.");
     }
 
     private static void Directive(

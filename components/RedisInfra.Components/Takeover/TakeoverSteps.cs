@@ -147,8 +147,6 @@ internal sealed class TakeoverSteps
         var args = _scope.Args;
         var version = Vulnerabilities.VersionOf(image);
         var isValkey = args.Engine == RedisEngine.Valkey;
-        // The official images of Redis 8 have modules, and so may an unknown image.
-        var imageMayHaveModules = version is null || (!isValkey && version.Major >= 8);
         var firstWithFieldExpiry = isValkey ? s_firstValkeyWithFieldExpiry : s_firstRedisWithFieldExpiry;
         var users = args is RedisServerArgs serverArgs ? serverArgs.Users : [];
         return new TakeoverTarget
@@ -160,7 +158,8 @@ internal sealed class TakeoverSteps
             Memory = config.Budget.Data * _destination.Shards,
             Databases = RestoreJob.DatabasesOf(_destination.Topology, config.RestartDirectives),
             Policy = policy,
-            HasModules = _destination.Server.Modules.Count > 0 || imageMayHaveModules,
+            Modules = [.. _destination.Server.Modules.Select(module => module.Name)],
+            MayHaveOtherTypes = version is null || (!isValkey && version.Major >= 8),
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
             HasOwnCa = args.Tls is { Secret: null, Issuer: null },
             MasterName = _destination.MasterName,

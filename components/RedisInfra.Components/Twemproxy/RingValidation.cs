@@ -1,3 +1,4 @@
+using Pulumi;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
@@ -22,7 +23,7 @@ internal static class RingValidation
     /// <summary>Whether the text is a valid hash tag: two printable characters without a space.</summary>
     public static bool IsHashTag(string tag) => tag.Length == 2 && tag.All(c => c is > ' ' and <= '~');
 
-    public static void Check(TwemproxyRingArgs pool, Violations violations)
+    public static void Check(TwemproxyRingArgs pool, Input<string> image, Violations violations)
     {
         var prefix = Prefix(pool.Name);
         if (!IsPoolName(pool.Name))
@@ -46,7 +47,7 @@ internal static class RingValidation
         }
 
         CheckTimes(prefix, pool, violations);
-        ServerRules.Check(prefix, pool, s_managed, violations);
+        ServerRules.Check(prefix, pool, image, s_managed, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>

@@ -15,7 +15,7 @@ internal static class TwemproxyValidation
         if (args.Pools.Count == 0)
             violations.AddMissing("Pools", "The proxies need at least one pool.", "Add a pool.");
         foreach (var pool in args.Pools)
-            RingValidation.Check(pool, violations);
+            RingValidation.Check(pool, args.Image, violations);
         violations.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
         CheckPorts(args, violations);
         CheckProxy(args.Proxy, violations);

@@ -82,7 +82,8 @@ internal static class RingReader
         var where = $"server {member.Name} at {member.Endpoint}";
         try
         {
-            var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO")], cancellationToken);
+            var replies =
+                await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "everything")], cancellationToken);
             var info = InfoText.Parse(replies[0].Text);
             return (info, FindUnsuitable(where, info));
         }

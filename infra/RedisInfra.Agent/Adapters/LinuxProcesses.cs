@@ -10,9 +10,6 @@ namespace RedisInfra.Agent.Adapters;
 /// <summary>Reads processes from /proc, as proc(5) describes it.</summary>
 internal sealed class LinuxProcesses : IProcesses
 {
-    /// <summary>Where the official images have the modules that their start script would load.</summary>
-    private const string ModuleFolder = "/usr/local/lib/redis/modules";
-
     /// <summary>Positions among the fields of /proc/ID/stat that follow the name.</summary>
     private const int ParentField = 1;
     private const int StartTimeField = 19;
@@ -42,26 +39,6 @@ internal sealed class LinuxProcesses : IProcesses
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return null;
-        }
-    }
-
-    public IReadOnlyList<string> ListModules(int id)
-    {
-        var image = $"/proc/{id}/root";
-        try
-        {
-            var files = new DirectoryInfo(image + Pod.PathOf(ModuleFolder)).EnumerateFiles("*.so");
-            return [.. files.Where(IsLoadable).Select(file => file.FullName[image.Length..]).Order()];
-        }
-        catch (DirectoryNotFoundException)
-        {
-            return [];
-        }
-        catch (UnauthorizedAccessException exception)
-        {
-            // A server without its modules refuses to load files that need them, so no data is lost.
-            Pod.Log.Write("skip-modules", $"only declared modules are loaded: {exception.Message}");
-            return [];
         }
     }
 
@@ -128,10 +105,6 @@ internal sealed class LinuxProcesses : IProcesses
                 yield return id;
         }
     }
-
-    /// <summary>A link counts, because its target may only exist in the server's container.</summary>
-    private static bool IsLoadable(FileInfo module) =>
-        module.LinkTarget is not null || (module.Length > 0 && module.UnixFileMode.HasFlag(UnixFileMode.UserExecute));
 
     private static string[] ReadStatFields(int id)
     {

@@ -25,16 +25,6 @@ internal static class Sidecar
         CommandTimeout = StoredBackup.LongestRun,
     };
 
-    /// <summary>Loads the modules of a server's image, as the agent does for every other server.</summary>
-    public static async Task LoadModulesAsync(KeyServer server)
-    {
-        var processId = (await server.InfoAsync("server", default)).Number("process_id");
-        var modules = await server.ExecuteAsync(RespCommand.Create("MODULE", "LIST"), default);
-        var loaded = modules.Items.SelectMany(module => module.Items).Select(field => field.Text);
-        var paths = JobPod.Processes.ListModules((int)processId).Except(loaded);
-        await server.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
-    }
-
     /// <summary>Changes the settings of a server. Settings that the server refuses are skipped.</summary>
     public static Task TrySetAsync(KeyServer server, IEnumerable<KeyValuePair<string, string>> settings) =>
         server.SendAsync(

@@ -18,14 +18,12 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     public ServerVersion Version { get; private set; } = null!;
 
     /// <summary>
-    /// Connects, and gives the server the modules of its image. It also gets the deployment's encodings, so that keys
-    /// take the same memory as they will there.
+    /// Connects, and gives the server the deployment's encodings, so that keys take the same memory as they will there.
     /// </summary>
     public static async Task<TemporaryServer> ConnectAsync(RestoreRequest request)
     {
         var server = new TemporaryServer(await OpenAsync());
         server.Version = ServerVersion.Of(await server.Keys.InfoAsync("server", default));
-        await Sidecar.LoadModulesAsync(server.Keys);
         await Sidecar.TrySetAsync(server.Keys, request.Encodings());
         return server;
     }

@@ -31,7 +31,7 @@ internal static class TestServer
             await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), cancellationToken),
     };
 
-    /// <summary>Empties the server, and gives it the modules, the settings and the user of a master.</summary>
+    /// <summary>Empties the server, and gives it the settings and the user of a master.</summary>
     /// <param name="settings">The settings of the restore into this server.</param>
     public static async Task ResetAsync(BackupSettings settings)
     {
@@ -46,7 +46,6 @@ internal static class TestServer
                 RespCommand.Create("FUNCTION", "FLUSH", "SYNC"),
             ],
             default);
-        await Sidecar.LoadModulesAsync(server);
         await ConfigureAsync(server, settings.Restore!);
         await CreateBacklogAsync(server, settings.Servers[0]);
         if (settings.Topology == BackupTopology.Cluster)

@@ -83,7 +83,9 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return "Declare TLS with a certificate that the clients trust: docs/how-to/tls.md.";
         if (Request is { Tls: true, TlsSecret: null })
             yield return "Unless the system trusts the old CA, name a Secret with its ca.crt as takeOver.tlsSecret.";
-        if (Survey.ModuleTypes is [_, ..] types)
+        if (Survey.NeededModules.ToList() is [_, ..] modules)
+            yield return $"Declare these modules: {string.Join(", ", modules)}.";
+        if (Survey.OtherTypes.ToList() is [_, ..] types)
             yield return $"Declare the modules for keys of the type {string.Join(", ", types)}.";
         if (Survey.Users is [_, ..] users)
             yield return $"Declare the users that clients need, of: {string.Join(", ", users)}.";

@@ -132,7 +132,7 @@ public static class BackupLayout
     public static IReadOnlyList<string> ServerArguments { get; } =
     [
         "--port", "0", "--unixsocket", PodLayout.Socket, "--dir", Scratch, "--dbfilename", Loaded, "--save", "",
-        "--enable-debug-command", "yes", "--enable-module-command", "yes", "--replicaof", "127.0.0.1", "1",
+        "--enable-debug-command", "yes", "--replicaof", "127.0.0.1", "1",
         "--sanitize-dump-payload", "yes", "--logfile", ServerLog, "--loglevel", "verbose",
     ];
 
@@ -142,7 +142,7 @@ public static class BackupLayout
     public static IReadOnlyList<string> TestServerArguments(int port, BackupTopology topology) =>
     [
         "--bind", Loopback, "--port", $"{port}", "--unixsocket", TestSocket, "--dir", Scratch,
-        "--dbfilename", "test-server.rdb", "--save", "", "--enable-module-command", "yes",
+        "--dbfilename", "test-server.rdb", "--save", "",
         "--cluster-enabled", topology == BackupTopology.Cluster ? "yes" : "no",
     ];
 

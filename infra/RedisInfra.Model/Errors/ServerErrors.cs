@@ -52,6 +52,13 @@ public static class ServerErrors
         Cause: "It lacks the commands for the move, or may not be able to read the keys of a newer server.",
         Remedy: "Upgrade that server first.");
 
+    public static readonly DiagnosticDescriptor IndexLeftBehind = new(
+        "RI3215",
+        Text: "Keys would move with MIGRATE to a server that lacks the search indexes of their present server.",
+        Cause: "MIGRATE doesn't copy an index, so searches would fail or miss these keys.",
+        Remedy: "Drop the indexes with FT.DROPINDEX and without DD, which keeps the keys, and create them again after "
+            + "the move. A Redis Cluster with Redis 8.4 or newer normally moves its indexes by itself.");
+
     public static readonly DiagnosticDescriptor KeyTooLargeForMemory = new(
         "RI3217",
         Text: "A key that must move is too large for the memory of the servers.",

@@ -26,8 +26,11 @@ public sealed record TakeoverTarget
     /// <summary>The deployment's maxmemory-policy.</summary>
     public string Policy { get; set; } = "noeviction";
 
-    /// <summary>Whether the deployment's servers load any module.</summary>
-    public bool HasModules { get; set; }
+    /// <summary>The declared modules, by their names or paths.</summary>
+    public string[] Modules { get; set; } = [];
+
+    /// <summary>Whether the image may know more types without a module, such as the vector sets of Redis 8.</summary>
+    public bool MayHaveOtherTypes { get; set; }
 
     /// <summary>Whether fields of hashes can expire there; true if its version isn't known.</summary>
     public bool ExpiresFields { get; set; } = true;

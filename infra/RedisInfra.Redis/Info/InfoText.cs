@@ -28,6 +28,9 @@ public sealed class InfoText
     /// <summary>Whether the server is loading its files, from the section persistence.</summary>
     public bool IsLoading => Number("loading") != 0;
 
+    /// <summary>The number of indexes of the search module. The default sections of INFO lack it.</summary>
+    public long SearchIndexes => Number("search_number_of_indexes");
+
     /// <summary>What the server holds. It needs the sections keyspace, memory and persistence.</summary>
     public ServerContents Contents => new(
         KeyCount, HasFunctions: Number("number_of_libraries") > 0 || Number("number_of_functions") > 0, IsLoading);

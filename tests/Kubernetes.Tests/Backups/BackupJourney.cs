@@ -245,7 +245,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         (await page.RunAsync("kubectl exec")).Succeeded().Says("OK");
         (await page.RunAsync("kubectl exec")).Succeeded();
         page.Variables["OFFSET"] = (await page.RunAsync("LC_ALL=C grep")).Succeeded().Output.Split(':')[0].Trim();
-        foreach (var command in new[] { "kubectl run", "kubectl wait", "head", "kubectl exec aof -- sh" })
+        foreach (var command in new[] { "kubectl run", "kubectl wait", "head", "kubectl exec aof -- redis-server" })
             (await page.RunAsync(command)).Succeeded();
         (await page.RepeatAsync("kubectl exec aof -- redis-cli", refused: 1)).Says("OK");
         (await page.RunAsync("kubectl exec aof -- cat")).Succeeded();

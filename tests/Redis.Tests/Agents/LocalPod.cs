@@ -37,9 +37,6 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
 
     public Process? Server { get; private set; }
 
-    /// <summary>What the image has in its folder of modules.</summary>
-    public string ImageModules => PathOf("/usr/local/lib/redis/modules");
-
     /// <summary>Those that are declared.</summary>
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 

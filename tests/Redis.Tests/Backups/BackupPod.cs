@@ -53,7 +53,8 @@ internal sealed class BackupPod : IAsyncDisposable
 
     public string Folder => _pod.Store;
 
-    public string ImageModules => _pod.ImageModules;
+    /// <summary>The arguments with which both temporary servers load the declared modules.</summary>
+    public string[] Modules { get; set; } = [];
 
     /// <summary>What the containers of the last Job have printed.</summary>
     public string Log => _pod.Log;
@@ -169,13 +170,13 @@ internal sealed class BackupPod : IAsyncDisposable
         if (test is not null)
         {
             var arguments = BackupLayout.TestServerArguments(test.Port, Settings.Topology);
-            Launch(_pod.ServerProgram, [.. arguments, "--logfile", "/dev/null", .. TestServerArguments]);
+            Launch(_pod.ServerProgram, [.. arguments, "--logfile", "/dev/null", .. TestServerArguments, .. Modules]);
         }
 
         var prefix = ObeysPermissions && System.Environment.IsPrivilegedProcess ? WithoutRootAccess : "";
         Launch(prefix + await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
         if (command.Contains("restore", StringComparison.Ordinal))
-            Launch(_pod.ServerProgram, BackupLayout.ServerArguments);
+            Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, .. Modules]);
         _containers.Add(_pod.LaunchAgent(command));
         return _containers[^1];
     }

@@ -119,7 +119,7 @@ public sealed class StoreTests : BackupTest
     }
 
     [Fact]
-    public async Task Test_KeysOfAModule_NeedsItInTheImage()
+    public async Task Test_KeysOfAModule_NeedItDeclared()
     {
         const string Module = "/usr/lib/redis/modules/redisearch.so";
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
@@ -130,7 +130,7 @@ public sealed class StoreTests : BackupTest
 
         await pod.FailsAsync(TestCommand, "RI7023 .* needs a module .*RI7077 ");
         Assert.False(File.Exists(pod.PathOf(id, RestoreTest.FileName)));
-        File.CreateSymbolicLink($"{Directory.CreateDirectory(pod.ImageModules).FullName}/search.so", Module);
+        pod.Modules = ["--loadmodule", Module];
         await pod.PassesAsync();
     }
 

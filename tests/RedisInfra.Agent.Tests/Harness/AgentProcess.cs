@@ -61,8 +61,6 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
     public bool? HasOpenFile(ServerProcess process, string extension) =>
         process == _pod.Process ? extension == ".aof" && _pod.HasAofOpen : null;
 
-    public IReadOnlyList<string> ListModules(int id) => [];
-
     public MeasuredMemory? MeasureMemory(int id, long limit) => throw new NotSupportedException();
 
     public ProcessEntry? FindChild(int id) => throw new NotSupportedException();

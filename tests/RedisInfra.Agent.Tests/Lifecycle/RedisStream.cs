@@ -103,7 +103,7 @@ internal sealed class RedisStream : MemoryStream
         var open = _server.Connections.Where(connection => connection._run.IsAlive);
         switch (words)
         {
-            case ["INFO"] or ["INFO", "default"]:
+            case ["INFO"] or ["INFO", "default" or "everything"]:
                 return _server.Execute(s_allInfo);
             case ["CLIENT", "LIST", "TYPE", "normal"]:
                 var lines = open.Select(other => $"id={other._id} name={other._name} cmd=ping\n");

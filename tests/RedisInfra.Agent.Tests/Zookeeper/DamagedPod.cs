@@ -110,8 +110,6 @@ internal sealed class DamagedPod : World, IProcesses, INetwork, IDecisionLog, ID
 
     bool? IProcesses.HasOpenFile(ServerProcess process, string extension) => null;
 
-    IReadOnlyList<string> IProcesses.ListModules(int id) => [];
-
     ProcessEnd? IProcesses.ReadEnd(int id) => null;
 
     MeasuredMemory? IProcesses.MeasureMemory(int id, long limit) => throw new NotSupportedException();

@@ -44,8 +44,25 @@ public class TakeoverPlannerTests
             ["RI8001", "RI8012", "RI7018", "RI7018", "RI7018", "RI7018", "RI8004", "RI8009"],
             plan.Refusals.Select(refusal => refusal.Code));
         Assert.Matches(
-            "DUMP.*maxmemory.*database 3.*hash fields.*ReJSON-RL",
+            "DUMP.*maxmemory.*database 3.*hash fields.*declared: json",
             string.Concat(plan.Refusals.Select(refusal => refusal.Text)));
+    }
+
+    [Theory]
+    [InlineData("", "declared: json, search.")]
+    [InlineData("json", "declared: search.")]
+    [InlineData("json search", null)]
+    [InlineData("/modules/own.so", null)]
+    public void Plan_SourceUsesModules_NeedsThemDeclared(string declared, string? refusal)
+    {
+        var survey = new SourceSurvey { ModuleTypes = ["ReJSON-RL", "vectorset"], Indexes = ["books"] };
+        var modules = declared.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var target = s_request.Target with { Modules = modules, MayHaveOtherTypes = true };
+
+        var plan = Plan(s_request with { Target = target, AllowClientChanges = true }, survey);
+
+        Assert.Equal(refusal is null, !plan.Refusals.Any());
+        Assert.All(plan.Refusals, found => Assert.EndsWith(refusal, found.Text));
     }
 
     [Fact]

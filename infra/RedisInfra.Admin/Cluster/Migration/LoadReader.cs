@@ -44,6 +44,7 @@ internal static class LoadReader
             [.. masters.SelectMany(master => master.BigKeys).Distinct().OrderByDescending(key => key.Bytes)])
         {
             MainContents = contents.ToImmutable(),
+            Indexes = masters.ToImmutableDictionary(master => master.Name, master => master.Indexes),
             UnlocatedBytes = masters.Where(master => master.UnlocatedBytes > 0)
                 .ToImmutableDictionary(master => master.Name, master => master.UnlocatedBytes),
         };
@@ -57,7 +58,8 @@ internal static class LoadReader
     {
         int[] owned = view.KeyCount == 0 ? [] : [.. view.Self.Slots];
         var replies = await nodes.ExecuteAsync(
-            view.Member, [RespCommand.Create("INFO"), .. owned.Select(SlotCommands.CountKeys)], cancellationToken);
+            view.Member, [RespCommand.Create("INFO", "everything"), .. owned.Select(SlotCommands.CountKeys)],
+            cancellationToken);
         var info = InfoText.Parse(replies[0].Text);
         var use = new MemoryUse(info.CommittedMemory, info.Number("maxmemory"), info.Text("maxmemory_policy"));
         var sample = new SizeSample(
@@ -78,7 +80,7 @@ internal static class LoadReader
 
         return new MasterLoad(
             view.Member.Name, use, WithOverhead(slots, DataBytes(info) - bytes), contents, sampler.BigKeys,
-            sample.UnlocatedBytes);
+            sample.UnlocatedBytes, info.SearchIndexes);
     }
 
     /// <summary>
@@ -111,5 +113,5 @@ internal static class LoadReader
 
     private sealed record MasterLoad(
         string Name, MemoryUse Memory, Dictionary<int, SlotLoad> Slots, Dictionary<int, string> MainContents,
-        IReadOnlyList<BigKey> BigKeys, long UnlocatedBytes);
+        IReadOnlyList<BigKey> BigKeys, long UnlocatedBytes, long Indexes);
 }

@@ -94,7 +94,7 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
                 "Set restore.serverImage to an image of that version, or of a newer one."),
             LoadFault.Module => (
                 "The file needs a module that the temporary server lacks.",
-                "Declare servers that have this module. If restore.serverImage is set, that image needs it, too."),
+                "Add it to the deployment's modules. If restore.serverImage is set, that image needs it, too."),
             LoadFault.Databases => (
                 "The file has keys in a database that the temporary server lacks.",
                 "Restore into a standalone or a Sentinel set, and raise databases in its config."),

@@ -2,6 +2,7 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Backups.Planning;
 
@@ -62,7 +63,7 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// <summary>Plans the restore of a backup from its manifest.</summary>
     /// <param name="backup">The result of <see cref="Choose"/>.</param>
     /// <param name="stored">All backups in the same folder.</param>
-    /// <param name="modules">The modules of the deployment's image.</param>
+    /// <param name="modules">The modules that the deployment's servers load.</param>
     public RestorePlan Plan(StoredBackup backup, IReadOnlyList<StoredBackup> stored, IEnumerable<string> modules)
     {
         var manifest = backup.Manifest!;
@@ -82,11 +83,12 @@ public sealed class RestorePlanner(BackupSettings settings)
 
         if (backup.Test is { HasPassed: false } test)
             warnings.Add($"Its test restore has failed: {test.Summary}.");
-        var missing = files.SelectMany(file => file.Modules).Except([.. modules, "lua"]).ToList();
+        var missing = files.SelectMany(file => file.Modules).Except([.. modules, "lua"])
+            .Select(OfficialModule.NameOfLoaded).ToList();
         if (missing.Count > 0)
         {
-            warnings.Add($"The deployment lacks the modules {string.Join(", ", missing)}. If the backup has keys of "
-                + "them, the restore is refused before it writes a key.");
+            warnings.Add($"The deployment doesn't declare the modules {string.Join(", ", missing)}. If the backup has "
+                + "data of them, the restore is refused before it writes a key.");
         }
 
         return new(

@@ -37,7 +37,7 @@ public static class SentinelConfiguration
             $"sentinel auth-pass {name} {password}",
             $"sentinel sentinel-user {PodLayout.SentinelUser}",
             $"sentinel sentinel-pass {password}",
-            server.Render([]),
+            server.Render(),
         ];
         return string.Join('\n', lines);
     }

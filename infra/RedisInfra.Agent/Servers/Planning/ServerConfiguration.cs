@@ -95,17 +95,10 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     }
 
     /// <summary>The content of <see cref="PodLayout.NodeConfig"/>.</summary>
-    /// <param name="modules">
-    /// The modules that come with the image. Those that are also declared are left out, because a server doesn't start
-    /// if it loads a module twice.
-    /// </param>
-    public string Render(IEnumerable<string> modules)
+    public string Render()
     {
-        var declared = ConfigText.Lines(Config).Where(words => words is ["loadmodule", _, ..])
-            .Select(words => words[1]);
         string[] lines =
         [
-            .. modules.Except(declared).Select(path => $"loadmodule {ConfigText.Quote(path)}"),
             $"unixsocket {Root}{PodLayout.Socket}",
             .. Ports().Select(setting => $"{setting.Key} {setting.Value}"),
             // During a conversion, appendonly must match the files that exist, so that the server loads them.

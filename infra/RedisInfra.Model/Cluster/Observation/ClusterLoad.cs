@@ -24,6 +24,9 @@ public sealed record ClusterLoad(
     /// </summary>
     public ImmutableDictionary<string, long> UnlocatedBytes { get; init; } = ImmutableDictionary<string, long>.Empty;
 
+    /// <summary>The number of search indexes of each master that answered.</summary>
+    public ImmutableDictionary<string, long> Indexes { get; init; } = ImmutableDictionary<string, long>.Empty;
+
     /// <summary>The sum over some slots.</summary>
     public SlotLoad LoadOf(SlotSet slots)
     {

@@ -19,7 +19,20 @@ internal static class MethodChecks
         return methods.Count == 1 ? methods[0] : MigrationMethod.Windows;
     }
 
-    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft) => [.. Lacking(draft), .. Unreadable(draft)];
+    public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft) =>
+        [.. Lacking(draft), .. Unreadable(draft), .. IndexesLeftBehind(draft)];
+
+    /// <summary>Only an atomic migration gives the destination the search indexes (redis #14724).</summary>
+    private static IEnumerable<Diagnostic> IndexesLeftBehind(RebalanceDraft draft)
+    {
+        var move = draft.Moves.FirstOrDefault(move => IndexesOf(move.From.Name) > IndexesOf(move.To.Name));
+        if (draft.Method != MigrationMethod.Windows || move is null)
+            yield break;
+        yield return ServerErrors.IndexLeftBehind.At(
+            draft.Input.Where, $"Slots must move to {move.To.Name}, which lacks search indexes of {move.From.Name}.");
+
+        long IndexesOf(string master) => draft.Load.Indexes.GetValueOrDefault(master);
+    }
 
     private static IEnumerable<Diagnostic> Lacking(RebalanceDraft draft)
     {

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Takeover.Planning;
 
@@ -26,6 +27,13 @@ public sealed record SourceSurvey
     /// <summary>The keys that clients have changed in a second, and the streams if clients use their groups.</summary>
     public IReadOnlyList<(string Name, long Bytes)> Busy { get; init; } = [];
 
+    /// <summary>The names of the <see cref="OfficialModule"/>s that these keys and the indexes need.</summary>
+    public IEnumerable<string> NeededModules => OfficialModule.All.Where(IsNeeded).Select(module => module.Name);
+
+    /// <summary>The <see cref="ModuleTypes"/> that belong to no official module.</summary>
+    public IEnumerable<string> OtherTypes =>
+        ModuleTypes.Except(OfficialModule.All.SelectMany(module => module.KeyTypes));
+
     /// <summary>The names of the loaded modules.</summary>
     public IReadOnlyList<string> Modules { get; init; } = [];
 
@@ -46,4 +54,7 @@ public sealed record SourceSurvey
 
     /// <summary>The blocked commands that a live switch needs. If there are any, writers must be stopped.</summary>
     public IEnumerable<string> BlockedForSwitch => Blocked.Intersect([Tracking, Pause, Kill, Config]);
+
+    private bool IsNeeded(OfficialModule module) =>
+        module == OfficialModule.Search ? Indexes.Count > 0 : module.KeyTypes.Intersect(ModuleTypes).Any();
 }

@@ -4,6 +4,7 @@ using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Takeover.Planning;
 
@@ -220,13 +221,21 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
                 remedy: "Use Redis 7.4, Valkey 9, or a newer version.");
         }
 
-        if (!Target.HasModules && survey.ModuleTypes is [_, ..] types)
+        if (MissingModules() is [_, ..] missing)
         {
             yield return SharedErrors.KeysDoNotFit.At(
-                Target.Name,
-                $"The source has keys of the type {string.Join(", ", types)}, and this deployment loads no module.",
-                remedy: "Declare the modules of the source.");
+                Target.Name, $"The data of the source needs modules that aren't declared: {Amounts.List(missing)}.",
+                remedy: "Add them to the deployment's modules.");
         }
+    }
+
+    /// <summary>A module that is declared by its path could be any module.</summary>
+    private List<string> MissingModules()
+    {
+        if (Target.Modules.Any(name => OfficialModule.Find(name) is null))
+            return [];
+        var otherTypes = Target.MayHaveOtherTypes ? [] : survey.OtherTypes;
+        return [.. survey.NeededModules.Except(Target.Modules), .. otherTypes.Select(type => $"the one for {type}")];
     }
 
     private IEnumerable<Diagnostic> SwitchRefusals(string[] changes)

@@ -27,8 +27,10 @@ public static class RingMoveChecks
             refusals.AddRange(CheckServer(servers[i]));
             var sources = pairs.Where(pair => pair.Desired == i).Select(pair => servers[pair.Old]);
             refusals.AddRange(CheckVersions(servers[i], sources));
-            if (load is not null)
-                refusals.AddRange(CheckMemory(change, servers[i], i, load));
+            if (load is null)
+                continue;
+            refusals.AddRange(CheckMemory(change, servers[i], i, load));
+            refusals.AddRange(CheckIndexes(servers[i], sources));
         }
         refusals.AddRange(load?.OversizedKeyRefusals ?? []);
         return refusals.ToImmutable();
@@ -43,7 +45,7 @@ public static class RingMoveChecks
             return [];
 
         // All shards of a pool have the same settings, so a new shard is like any other without its keys.
-        var empty = existing[0] with { UsedMemory = existing[0].EmptyMemory, OtherDatabase = null };
+        var empty = existing[0] with { UsedMemory = existing[0].EmptyMemory, OtherDatabase = null, Indexes = 0 };
         var servers = change.Members.Select(member =>
             existing.FirstOrDefault(server => server.Server == member) ?? empty with { Server = member });
         if (timing.IsAfterRollout)
@@ -92,6 +94,10 @@ public static class RingMoveChecks
                 + $"{newer.Version}.",
             cause: "An older server may not be able to read them.");
     }
+
+    private static IEnumerable<Diagnostic> CheckIndexes(RingMoveServer server, IEnumerable<RingMoveServer> sources) =>
+        sources.Where(source => source.Indexes > server.Indexes).Take(1).Select(source =>
+            ServerErrors.IndexLeftBehind.At(Where(server), $"It lacks search indexes of {source.Server.Name}."));
 
     /// <summary>Keys that the server gives away aren't subtracted, because they stay until the switch.</summary>
     private static IEnumerable<Diagnostic> CheckMemory(

@@ -22,6 +22,9 @@ public sealed record RingMoveServer(Member Server, string Version)
     /// <summary>A database other than 0 that has keys; null for none.</summary>
     public int? OtherDatabase { get; init; }
 
+    /// <inheritdoc cref="InfoText.SearchIndexes"/>
+    public long Indexes { get; init; }
+
     /// <summary>Reads the details from the server's reply to INFO.</summary>
     public static RingMoveServer From(Member server, InfoText info)
     {
@@ -33,6 +36,7 @@ public sealed record RingMoveServer(Member Server, string Version)
             UsedMemory = info.CommittedMemory,
             EmptyMemory = info.Number("used_memory_startup") + backlog,
             Policy = info.Text("maxmemory_policy"),
+            Indexes = info.SearchIndexes,
             OtherDatabase = otherDatabase == 0 ? null : otherDatabase,
         };
     }

@@ -260,6 +260,21 @@ public sealed class RebalanceLimitsTests
     }
 
     [Fact]
+    public void Plan_MigrateToAMasterWithoutTheSearchIndex_Refused()
+    {
+        var cluster = Growing();
+        foreach (var node in cluster.Nodes)
+            node.Version = "8.6.3";
+        var withMigrate = cluster.Request() with { Method = MigrationMethod.Windows };
+        var load = ClusterLoad.Empty with { Indexes = ClusterLoad.Empty.Indexes.Add("a-0", 1) };
+
+        Assert.Contains("d-0, which lacks search indexes of a-0", Refusal("RI3215", cluster.Plan(withMigrate, load)));
+        Assert.IsType<RebalanceResult.Steps>(cluster.Plan(cluster.Request(), load));
+        Assert.IsType<RebalanceResult.Steps>(
+            cluster.Plan(withMigrate, load with { Indexes = load.Indexes.Add("d-0", 1) }));
+    }
+
+    [Fact]
     public void Plan_AMethodThatAMasterDoesNotHave_Refused()
     {
         var cluster = Growing();

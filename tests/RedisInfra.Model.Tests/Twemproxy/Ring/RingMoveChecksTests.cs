@@ -16,6 +16,14 @@ public sealed class RingMoveChecksTests
         Assert.Equal(["RI3216", "RI3216", "RI3216"], Codes(Servers("6.0.16", "6.0.16", "6.0.16"), Load()));
 
     [Fact]
+    public void Refusals_NewShardLacksASearchIndex_IsNamed()
+    {
+        var servers = Servers("8.8.0", "8.8.0", "8.8.0").Select((server, i) => server with { Indexes = i < 2 ? 1 : 0 });
+
+        Assert.Equal(["RI3215"], Codes([.. servers], Load()));
+    }
+
+    [Fact]
     public void Refusals_AYoungerGiver_IsNamed() =>
         Assert.Equal(["RI3216"], Codes(Servers("7.0.1", "7.2.4", "7.0.1"), Load()));
 
