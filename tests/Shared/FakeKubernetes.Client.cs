@@ -61,13 +61,6 @@ internal sealed partial class FakeKubernetes
             return Task.FromResult(cluster.Serves(apiVersion, kind) ? resource : null);
         }
 
-        public async Task<IReadOnlyList<string>> ServedVersionsAsync(
-            string apiVersion, string kind, CancellationToken cancellationToken)
-        {
-            await RecordAsync(new("discover", kind, "", ""));
-            return cluster.Serves(apiVersion, kind) ? [apiVersion] : [];
-        }
-
         public async Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
         {
             await RecordAsync(new("review", $"{question.Verb} {question.Resource}", ownNamespace, ""));

@@ -54,7 +54,6 @@ internal static partial class BackupRules
     {
         if (args is null)
             return;
-        preflight.MustApply("batch", "cronjobs");
         AddJobNeeds(preflight, "Backups", args, args.To);
         preflight.Nfs.AddBackups(args.To);
     }
@@ -64,9 +63,6 @@ internal static partial class BackupRules
         PreflightBuilder preflight, string field, RedisJobArgs args, RedisBackupTarget target)
     {
         preflight.AddImage($"{field}.Image", args.Image);
-        preflight.MustApplyAndAwait("batch", "jobs");
-        preflight.AddPermission("batch", ["jobs"], ["delete"]);
-        preflight.AddPermission("", ["pods/log", "persistentvolumeclaims"], ["get"]);
         if (target is RedisBackupTarget.Nfs)
             preflight.AddNfsVolumes();
     }

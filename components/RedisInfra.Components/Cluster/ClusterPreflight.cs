@@ -30,10 +30,6 @@ internal static class ClusterPreflight
         preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
         preflight.SpreadsMasters = args.SpreadMasters;
 
-        preflight.MustApplyAndAwait("apps", "statefulsets");
-        preflight.MustApply("policy", "poddisruptionbudgets");
-        if (args.Monitoring is not null)
-            preflight.MustApply("apps", "deployments");
         preflight.AddCertificate(args.Tls, layout.ServiceName, $"{layout.Members[0].Pod}.{layout.HeadlessName}");
         if (args.Storage is RedisStorage.Nfs)
             preflight.AddNfsVolumes();

@@ -14,11 +14,6 @@ namespace RedisInfra.Components;
 /// </summary>
 internal sealed class PreflightBuilder
 {
-    private const string CoreGroup = "";
-
-    /// <summary>The verbs of a server-side apply.</summary>
-    private static readonly string[] s_applyVerbs = ["get", "create", "patch"];
-
     private readonly ComponentScope _scope;
     private readonly ComponentResourceOptions? _options;
     private readonly List<DeclaredGroup> _groups = [];
@@ -39,14 +34,12 @@ internal sealed class PreflightBuilder
             Immutable = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
         Nfs = new NfsCheckBuilder(scope, Needs);
-        AddCommonPermissions();
+        Require(PublishedRoles.Role);
         AddImage("Agent.Image", args.Agent.Image);
-        if (args.NetworkPolicy)
-            MustApply("networking.k8s.io", "networkpolicies");
         if (args.CreateNamespace)
         {
             Needs.CreatesNamespace = true;
-            MustApplyClusterWide("namespaces");
+            Require(PublishedRoles.Namespaces);
         }
     }
 
@@ -98,8 +91,6 @@ internal sealed class PreflightBuilder
         if (storage is not RedisStorage.Claims pvcs)
             return;
 
-        // Needed to find out before a restart whether a PVC is being deleted.
-        AddPermission(CoreGroup, ["persistentvolumeclaims"], ["get"]);
         var storageClass = Inputs.OrNull(pvcs.StorageClass?.ToOutput());
         var argument = $"{prefix}Storage.StorageClass";
         Needs.Claims.Add(storageClass.Apply(name => SpecJson.Write(new PvcNeed(argument, name))));
@@ -152,7 +143,7 @@ internal sealed class PreflightBuilder
         if (tls is { PlainText: false })
             _scope.Inventory.RequiresTls = true;
         if (tls?.Issuer is not null)
-            MustApply("cert-manager.io", "certificates");
+            Require(PublishedRoles.Certificates);
         if (tls?.Secret is not { } secret)
             return;
 
@@ -164,59 +155,13 @@ internal sealed class PreflightBuilder
         Needs.Certificates.Add(need.Apply(certificate => SpecJson.Write(certificate)));
     }
 
-    /// <summary>Adds the permissions for static volumes and their PVCs. Volumes have no namespace.</summary>
-    public void AddNfsVolumes()
+    /// <summary>Adds the permissions for the PersistentVolumes of NFS exports.</summary>
+    public void AddNfsVolumes() => Require(PublishedRoles.Volumes);
+
+    private void Require(params IEnumerable<AccessRule> rules)
     {
-        MustApplyClusterWide("persistentvolumes");
-        MustApplyAndAwait(CoreGroup, "persistentvolumeclaims");
-
-        // Needed to delete the volumes of the test pod, and to find out why it can't mount them.
-        var cleanUp = new AccessRule(CoreGroup, ["persistentvolumes"], ["list", "delete"], IsClusterWide: true);
-        Needs.Rules.Add(SpecJson.Write(cleanUp));
-        AddPermission(CoreGroup, ["persistentvolumeclaims"], ["delete"]);
-        AddPermission(CoreGroup, ["events"], ["list", "watch"]);
-    }
-
-    public void AddPermission(string group, string[] resources, string[] verbs) =>
-        Needs.Rules.Add(SpecJson.Write(new AccessRule(group, [.. resources], [.. verbs], IsClusterWide: false)));
-
-    /// <summary>Adds the permissions to create objects by server-side apply.</summary>
-    public void MustApply(string group, params string[] resources) => AddPermission(group, resources, s_applyVerbs);
-
-    /// <summary>Adds the permissions to create objects and to wait until they are ready, which needs a watch.</summary>
-    public void MustApplyAndAwait(string group, params string[] resources) =>
-        AddPermission(group, resources, [.. s_applyVerbs, "list", "watch"]);
-
-    private void MustApplyClusterWide(string resource) =>
-        Needs.Rules.Add(SpecJson.Write(new AccessRule(CoreGroup, [resource], [.. s_applyVerbs], IsClusterWide: true)));
-
-    private void AddCommonPermissions()
-    {
-        MustApply(CoreGroup, "configmaps", "secrets", "serviceaccounts");
-        MustApplyAndAwait(CoreGroup, "services");
-
-        // Needed to wait until workloads and Services are ready.
-        AddPermission(CoreGroup, ["pods", "endpoints"], ["list", "watch"]);
-
-        // Needed to delete Secrets that nothing names any more, and pods that can't start.
-        AddPermission(CoreGroup, ["configmaps", "secrets", "pods"], ["list", "delete"]);
-        AddPermission("batch", ["jobs", "cronjobs"], ["list"]);
-        AddPermission(CoreGroup, ["pods/eviction"], ["create"]);
-
-        // Needed to find out before a restart whether the new pods are accepted, and whether their servers start.
-        MustApply(CoreGroup, "pods");
-        AddPermission(CoreGroup, ["resourcequotas"], ["list"]);
-        AddPermission("apps", ["controllerrevisions", "replicasets"], ["list"]);
-
-        // Needed to find out what else serves the clients, and what was changed by hand.
-        AddPermission("discovery.k8s.io", ["endpointslices"], ["list"]);
-        AddPermission(CoreGroup, ["persistentvolumeclaims"], ["list"]);
-        AddPermission("apps", ["deployments"], ["list"]);
-        AddPermission("policy", ["poddisruptionbudgets"], ["list"]);
-
-        // Needed to call the agents. The API server treats the WebSocket of a tunnel as get, and from Kubernetes 1.35
-        // on also as create.
-        AddPermission(CoreGroup, ["pods/portforward"], ["get", "create"]);
+        foreach (var rule in rules)
+            Needs.Rules.Add(SpecJson.Write(rule));
     }
 
     private static Output<JsonElement> ToNeed(string pods, int count, RedisPodArgs pod, RequiredSpread spread)

@@ -32,11 +32,6 @@ internal static class RedisSentinelPreflight
             preflight.AddNodePort("External.FirstNodePort", port, layout.ExternalName);
         }
 
-        string[] workloadKinds = scope.Spec.HasProxies ? ["deployments", "statefulsets"] : ["statefulsets"];
-        preflight.MustApplyAndAwait("apps", workloadKinds);
-        preflight.MustApply("policy", "poddisruptionbudgets");
-        if (args.Monitoring is not null)
-            preflight.MustApply("apps", "deployments");
         preflight.AddCertificate(
             args.Tls, layout.SentinelName, $"{layout.MemberPods[0]}.{layout.NodesName}",
             $"{layout.SentinelPods[0]}.{layout.SentinelNodesName}");

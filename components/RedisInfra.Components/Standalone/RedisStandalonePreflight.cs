@@ -21,21 +21,9 @@ internal static class RedisStandalonePreflight
         // Each kind of workload uses its own folder on the volume.
         if (args.Storage is not RedisStorage.Ephemeral)
             preflight.Needs.Immutable.Add("Workload", args.Workload.ToString());
-        if (args.Workload == RedisStandaloneWorkload.Deployment)
-        {
-            preflight.MustApplyAndAwait("apps", "deployments");
-        }
-        else
-        {
-            preflight.MustApplyAndAwait("apps", "statefulsets");
+        if (args.Workload == RedisStandaloneWorkload.StatefulSet)
             preflight.AddStatefulSet(scope.Name, pods: 1);
-        }
-
-        if (args.Monitoring is not null)
-            preflight.MustApply("apps", "deployments");
         preflight.AddCertificate(args.Tls, scope.Spec.ServiceName);
-        if (args.Storage is RedisStorage.Claims)
-            preflight.MustApplyAndAwait("", "persistentvolumeclaims");
         if (args.Storage is RedisStorage.Nfs)
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);

@@ -25,8 +25,6 @@ internal static class TwemproxyPreflight
             AddRing(preflight, scope, ring);
 
         preflight.AddCertificate(args.Tls, scope.Layout.ServiceName);
-        preflight.MustApplyAndAwait("apps", "deployments", "statefulsets");
-        preflight.MustApply("policy", "poddisruptionbudgets");
         if (args.Pools.Any(pool => pool.Storage is RedisStorage.Nfs))
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);

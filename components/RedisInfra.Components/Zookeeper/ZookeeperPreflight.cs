@@ -32,8 +32,6 @@ internal static class ZookeeperPreflight
         preflight.AddMembers(spec.Servers, scope.Placement);
 
         preflight.AddCertificate(args.Tls, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
-        preflight.MustApplyAndAwait("apps", "statefulsets");
-        preflight.MustApply("policy", "poddisruptionbudgets");
         if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
             preflight.AddNfsVolumes();
         preflight.Declare();

@@ -4,4 +4,8 @@ namespace RedisInfra.Kubernetes;
 /// <param name="Name">The context's name in the kubeconfig.</param>
 /// <param name="Namespace">The namespace of objects that don't name one.</param>
 /// <param name="Server">The API server's URL.</param>
-public sealed record KubeContext(string Name, string Namespace, string Server);
+public sealed record KubeContext(string Name, string Namespace, string Server)
+{
+    /// <summary>The cluster's whole entry in the kubeconfig as JSON, which also has its CA.</summary>
+    public string Entry { get; init; } = "";
+}

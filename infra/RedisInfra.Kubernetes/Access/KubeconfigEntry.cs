@@ -22,8 +22,9 @@ internal sealed record KubeconfigEntry(KubeContext Context, JsonObject Cluster, 
             ?? throw KubeErrors.UnknownContext(name, [.. known]);
         var cluster = Find("clusters", context.Text("cluster"))?.Map("cluster");
         var server = cluster?.Text("server") ?? throw KubeErrors.NoServer(name, context.Text("cluster") ?? "");
+        var @namespace = target.Namespace.OrNull() ?? context.Text("namespace") ?? "default";
         return new KubeconfigEntry(
-            new KubeContext(name, target.Namespace.OrNull() ?? context.Text("namespace") ?? "default", server),
+            new KubeContext(name, @namespace, server) { Entry = cluster.ToJsonString() },
             cluster, Find("users", context.Text("user"))?.Map("user") ?? []);
 
         // Like kubectl: the first file that has a name decides.

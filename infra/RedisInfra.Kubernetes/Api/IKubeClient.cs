@@ -43,10 +43,6 @@ public interface IKubeClient
     /// <summary>The resource for a kind in exactly this version; null when the cluster doesn't serve it.</summary>
     Task<KubeResource?> FindResourceAsync(string apiVersion, string kind, CancellationToken cancellationToken);
 
-    /// <summary>The versions of <paramref name="apiVersion"/>'s group in which the cluster serves the kind.</summary>
-    Task<IReadOnlyList<string>> ServedVersionsAsync(
-        string apiVersion, string kind, CancellationToken cancellationToken);
-
     /// <summary>Asks the server whether a request is allowed (SelfSubjectAccessReview).</summary>
     /// <exception cref="KubeException">The server refused to answer.</exception>
     Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken);

@@ -107,7 +107,7 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         await FindResourceAsync(apiVersion, kind, cancellationToken) ?? throw KubeErrors.NotServed(
             apiVersion, kind, await ServedVersionsAsync(apiVersion, kind, cancellationToken));
 
-    public Task<IReadOnlyList<string>> ServedVersionsAsync(
+    private Task<IReadOnlyList<string>> ServedVersionsAsync(
         string apiVersion, string kind, CancellationToken cancellationToken) => _discovery.ServedVersionsAsync(
             apiVersion.Contains('/') ? apiVersion[..apiVersion.IndexOf('/')] : "", kind, cancellationToken);
 

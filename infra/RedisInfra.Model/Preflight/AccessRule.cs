@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Preflight;
 /// <param name="Verbs">The verbs, such as get and patch.</param>
 /// <param name="IsClusterWide">Whether objects of these kinds have no namespace.</param>
 public sealed record AccessRule(
-    string Group, ImmutableArray<string> Resources, ImmutableArray<string> Verbs, bool IsClusterWide)
+    string Group, ImmutableArray<string> Resources, ImmutableArray<string> Verbs, bool IsClusterWide = false)
 {
     internal bool IsWithin(AccessRule known) =>
         known.Group == Group && known.IsClusterWide == IsClusterWide

@@ -79,9 +79,6 @@ public record PreflightSpec
     /// <summary>The RBAC permissions that the user must have.</summary>
     public ImmutableArray<AccessRule> Rules { get; init; } = [];
 
-    /// <summary>Whether the version of PodDisruptionBudgets matters.</summary>
-    public bool AsksBudgetVersions => Rules.Any(rule => rule.Group == "policy");
-
     /// <summary>Whether pods have an agent, for which the version of Kubernetes matters.</summary>
     public bool HasAgents => Images.Any(image => image.Argument == "Agent.Image");
 

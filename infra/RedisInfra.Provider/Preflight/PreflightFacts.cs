@@ -65,9 +65,6 @@ internal sealed record PreflightFacts
     /// <summary>The version of Kubernetes, such as v1.34.1-eks.</summary>
     public Answer<string> Version { get; init; } = Answer<string>.NotAsked;
 
-    /// <summary>The API versions in which the cluster has PodDisruptionBudgets.</summary>
-    public Answer<IReadOnlyList<string>> BudgetVersions { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
-
     public Answer<IReadOnlyList<MissingPermission>> MissingPermissions { get; init; } =
         Answer<IReadOnlyList<MissingPermission>>.NotAsked;
 

@@ -28,8 +28,6 @@ internal sealed class PreflightReader(IKubeClient client, string @namespace)
             needs.Certificates.Length > 0, () => CertificatesAsync(needs.Certificates, cancellationToken));
         var permissions = AskAsync(
             needs.Rules.Length > 0, () => MissingPermissionsAsync(needs.Rules, cancellationToken));
-        var budgets = AskAsync(needs.AsksBudgetVersions, () => client.ServedVersionsAsync(
-            PreflightRules.BudgetVersion, "PodDisruptionBudget", cancellationToken));
         var version = AskAsync(
             needs.HasAgents, async () => $"{(await client.GetVersionAsync(cancellationToken))["gitVersion"]}");
         var facts = new PreflightFacts
@@ -43,7 +41,6 @@ internal sealed class PreflightReader(IKubeClient client, string @namespace)
             NodePorts = await ports,
             Certificates = await certificates,
             MissingPermissions = await permissions,
-            BudgetVersions = await budgets,
             Version = await version,
         };
         return facts with

@@ -8,8 +8,6 @@ namespace RedisInfra.Provider.Preflight;
 /// <summary>Finds what the cluster lacks. Pure. A missing answer of the cluster isn't a finding.</summary>
 internal static class PreflightRules
 {
-    public const string BudgetVersion = "policy/v1";
-
     private const int FirstWithSidecars = 29;
     private const int ListedNames = 8;
     private const string Namespaces = "namespaces";
@@ -118,7 +116,7 @@ internal static class PreflightRules
             var role = scope.Key ? "ClusterRole" : "Role";
             yield return KubernetesErrors.MissingPermission.At(
                 subject, $"The user of context \"{facts.Context}\" may not {string.Join("; ", needed)} {where}.",
-                remedy: $"Ask the cluster's administrator for a {role} with these permissions.");
+                remedy: $"Ask the cluster's administrator for the {role} in docs/how-to/production.md#permissions.");
         }
     }
 
@@ -150,13 +148,6 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckVersion(string subject, PreflightFacts facts)
     {
         var cluster = $"The cluster of context \"{facts.Context}\"";
-        if (facts.BudgetVersions.TryGet(out var versions) && !versions.Contains(BudgetVersion))
-        {
-            yield return KubernetesErrors.MissingFeature.At(
-                subject, $"{cluster} has no PodDisruptionBudgets in {BudgetVersion}.",
-                remedy: $"Use Kubernetes 1.{FirstWithSidecars} or newer.");
-        }
-
         if (facts.Version.TryGet(out var version) && version.Split('.') is ["v1", var minor, ..]
             && int.TryParse(minor, out var number) && number < FirstWithSidecars)
         {

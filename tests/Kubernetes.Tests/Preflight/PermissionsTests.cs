@@ -44,7 +44,7 @@ public sealed class PermissionsTests : ProjectFixture
             findings.Select(finding => finding.ToString()),
             finding => Assert.Matches(
                 "^RI4007 .* may not create, patch secrets, statefulsets.apps; get, create pods/portforward in "
-                + $"namespace \"{Project.Namespace}\".* a Role ",
+                + $"namespace \"{Project.Namespace}\".* the Role ",
                 finding),
             finding => Assert.Matches("^RI4007 .* may not create persistentvolumes in .* ClusterRole ", finding));
         Assert.Equal(

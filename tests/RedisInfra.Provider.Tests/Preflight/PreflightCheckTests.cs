@@ -68,7 +68,7 @@ public sealed class PreflightCheckTests
 
         Assert.Empty(await CheckAsync(Needs()));
 
-        Assert.Contains("RI4602 RedisCluster \"cache\": Spread = Required keeps 2 ", Assert.Single(_engine.Lines));
+        Assert.Matches("^RI4602 .* keeps 2 members apart", Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
@@ -127,7 +127,9 @@ public sealed class PreflightCheckTests
         var old = Needs().SetItem("kubernetes", Bags.Kubernetes("test"));
         _cluster.Objects.Remove("Node /b");
 
-        Assert.Contains("keeps 2 members apart", Assert.Single(await CheckAsync(Needs(), old)).Reason);
+        await CheckAsync(Needs(), old);
+
+        Assert.Contains("keeps 2 members apart", Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
@@ -168,16 +170,6 @@ public sealed class PreflightCheckTests
         Assert.Empty(diff.Replaces ?? []);
         Assert.Equal(other["spec"], updated.Outputs!["spec"]);
         Assert.Single(Requests, request => request == "list Node");
-    }
-
-    [Fact]
-    public async Task Check_Budgets_AsksForTheirVersion()
-    {
-        var rule = new AccessRule("policy", ["poddisruptionbudgets"], ["create"], IsClusterWide: false);
-
-        await CheckAsync(Needs().WithSpec("rules", Bags.List(InputValues.Write(rule))));
-
-        Assert.Contains("discover PodDisruptionBudget", Requests);
     }
 
     /// <summary>One that is there stays as it is: somebody else's labels are on it.</summary>

@@ -41,7 +41,7 @@ public sealed class PreflightRulesTests
 
         Assert.Collection(
             Found(needs, facts),
-            Matching("^RI4007 .*ctx.* create, patch configmaps, secrets; list pods in namespace \"prod\".* a Role "),
+            Matching("^RI4007 .*ctx.* create, patch configmaps, secrets; list pods in namespace \"prod\".* the Role "),
             Matching("^RI4007 .* create persistentvolumes in the whole cluster.* ClusterRole "),
             Matching("^RI4601 RedisCluster \"cache\": Image = \"lab/Redis:7.0\" .* lower-case"),
             Matching("^RI4602 .* 3 members .* kubernetes.io/hostname.* 2 values: a, b.* 1 of 3 nodes"),
@@ -62,14 +62,6 @@ public sealed class PreflightRulesTests
 
         Assert.Matches("^RI4601 .* Namespace \"prod\" .* createNamespace: true", Assert.Single(Found(new(), facts)));
     }
-
-    /// <summary>The official Kubernetes provider applies an object only in the version that it declares.</summary>
-    [Theory]
-    [InlineData("policy/v1", "")]
-    [InlineData("policy/v1beta1", "RI4008")]
-    [InlineData(null, "")]
-    public void Evaluate_BudgetVersion_MustBeServed(string? version, string codes) => Assert.Equal(codes, Codes(
-        new(), s_active with { BudgetVersions = version is null ? new(null, "no answer") : Of(version) }));
 
     [Theory]
     [InlineData("v1.29.0", "")]

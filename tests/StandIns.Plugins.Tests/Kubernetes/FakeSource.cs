@@ -11,7 +11,7 @@ internal sealed class FakeSource(ICluster cluster) : IClusterSource
     public Task<string> NamespaceAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
         Task.FromResult(settings.Namespace ?? "default");
 
-    public Task<string?> ServerAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
+    public Task<string?> EntryAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
         Task.FromResult(settings.Context is null ? null : $"https://{settings.Context.TrimEnd('2')}");
 
     public Task<ICluster> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken) => IsReachable

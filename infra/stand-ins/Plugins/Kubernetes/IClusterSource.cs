@@ -10,9 +10,9 @@ internal interface IClusterSource
     Task<string> NamespaceAsync(KubernetesSettings settings, CancellationToken cancellationToken);
 
     /// <summary>
-    /// The URL of the cluster's API server; null when the configuration doesn't determine it. Doesn't ask the cluster.
+    /// The cluster's entry in the kubeconfig; null when the configuration doesn't determine it.
     /// </summary>
-    Task<string?> ServerAsync(KubernetesSettings settings, CancellationToken cancellationToken);
+    Task<string?> EntryAsync(KubernetesSettings settings, CancellationToken cancellationToken);
 
     /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">No cluster answers, or it refuses the
     /// credentials.</exception>

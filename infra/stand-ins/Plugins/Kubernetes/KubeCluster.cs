@@ -31,14 +31,18 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
         AskAsync(() => client.PatchAsync(
             target.ApiVersion, target.Kind, target.Namespace, target.Name, patch, null, cancellationToken));
 
-    public Task<bool> DeleteAsync(ObjectRef target, string propagation, CancellationToken cancellationToken) =>
-        AskAsync(() => client.DeleteAsync(
+    public async Task<bool> DeleteAsync(ObjectRef target, string propagation, CancellationToken cancellationToken)
+    {
+        await RequireListsAsync(target.Namespace, [(target.ApiVersion, target.Kind)], cancellationToken);
+        return await AskAsync(() => client.DeleteAsync(
             target.ApiVersion, target.Kind, target.Namespace, target.Name,
             new DeleteOptions { PropagationPolicy = propagation }, cancellationToken));
+    }
 
     public async Task<WaitResult> WaitUntilLiveAsync(
         JsonObject applied, TimeSpan? timeout, Action<string> progress, CancellationToken cancellationToken)
     {
+        await RequireListsAsync(applied.Namespace(), WatchedWith(applied.Kind()), cancellationToken);
         var waiter = new ReadinessWaiter(client, new ReadinessOptions { Timeout = timeout }, time);
         try
         {
@@ -52,6 +56,23 @@ internal sealed class KubeCluster(KubeClient client, TimeProvider time) : IClust
     }
 
     public ValueTask DisposeAsync() => client.DisposeAsync();
+
+    private static (string ApiVersion, string Kind)[] WatchedWith(string kind) => kind switch
+    {
+        "Deployment" => [("apps/v1", "ReplicaSet"), ("v1", "Pod"), ("v1", "PersistentVolumeClaim")],
+        "StatefulSet" => [("v1", "Pod")],
+        "Service" => [("v1", "Endpoints")],
+        _ => [],
+    };
+
+    /// <summary>The official provider hangs if it may not list these kinds. The stand-in fails instead.</summary>
+    private async Task RequireListsAsync(
+        string? @namespace, (string ApiVersion, string Kind)[] kinds, CancellationToken cancellationToken)
+    {
+        var nothing = KubeSelector.ByName("none");
+        foreach (var (apiVersion, kind) in kinds)
+            await AskAsync(() => client.ListAsync(apiVersion, kind, @namespace, nothing, cancellationToken));
+    }
 
     private static async Task<T> AskAsync<T>(Func<Task<T>> request)
     {

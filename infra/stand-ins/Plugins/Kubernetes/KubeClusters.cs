@@ -14,8 +14,8 @@ internal sealed class KubeClusters(TimeProvider time) : IClusterSource
         return (await FindAsync(settings, cancellationToken))?.Namespace ?? "default";
     }
 
-    public async Task<string?> ServerAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
-        (await FindAsync(settings, cancellationToken))?.Server;
+    public async Task<string?> EntryAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
+        (await FindAsync(settings, cancellationToken))?.Entry;
 
     public async Task<ICluster> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
         new KubeCluster(await KubeClient.ConnectAsync(settings.Target, time, cancellationToken), time);

@@ -173,7 +173,7 @@ internal sealed class KubernetesProvider(
 
     /// <summary>
     /// Whether the new configuration means another cluster, in which everything must be created again. Clusters have no
-    /// identity of their own, so clusterIdentifier or the address decides.
+    /// identity of their own, so clusterIdentifier or the entry in the kubeconfig decides.
     /// </summary>
     private async Task<bool> IsAnotherClusterAsync(Bag old, Bag now, CancellationToken cancellationToken)
     {
@@ -181,8 +181,8 @@ internal sealed class KubernetesProvider(
             return was != given;
         if (now.HasUnknown())
             return true;
-        var before = await source.ServerAsync(KubernetesSettings.From(old, variable), cancellationToken);
-        var after = await source.ServerAsync(KubernetesSettings.From(now, variable), cancellationToken);
+        var before = await source.EntryAsync(KubernetesSettings.From(old, variable), cancellationToken);
+        var after = await source.EntryAsync(KubernetesSettings.From(now, variable), cancellationToken);
         return before is not null && after is not null && before != after;
     }
 

@@ -113,14 +113,19 @@ spec:
   - {kind: Secret, name: cache-set}
   - kind: Service
     name: cache
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/seed: "true"}
-  - {kind: Service, name: cache-0-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-0}}
-  - {kind: Service, name: cache-0-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-1}}
-  - {kind: Service, name: cache-1-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-0}}
-  - {kind: Service, name: cache-1-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-1}}
-  - {kind: Service, name: cache-2-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-0}}
-  - {kind: Service, name: cache-2-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-1}}
-  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+    selector:
+      app.kubernetes.io/component: node
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/managed-by: redisinfra
+      app.kubernetes.io/name: redis
+      redisinfra.io/seed: "true"
+  - {kind: Service, name: cache-0-0-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-0-0}}
+  - {kind: Service, name: cache-0-1-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-0-1}}
+  - {kind: Service, name: cache-1-0-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-1-0}}
+  - {kind: Service, name: cache-1-1-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-1-1}}
+  - {kind: Service, name: cache-2-0-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-2-0}}
+  - {kind: Service, name: cache-2-1-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-2-1}}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}}
   - {kind: ServiceAccount, name: cache}
   - kind: StatefulSet
     name: cache-0
@@ -329,24 +334,20 @@ spec:
   podLabels: {}
   pods: app.kubernetes.io/instance=cache
   rules:
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
-  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - group: ""
+    isClusterWide: false
+    resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch, delete]
+  - {group: apps, isClusterWide: false, resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
+  - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
-  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
-  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
-  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors: [{app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}]
   service: cache
@@ -394,7 +395,7 @@ spec:
   clusterIP: None
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}, {name: bus, port: 16379, protocol: TCP, targetPort: 16379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
 ---
 # Service cache-service
 apiVersion: v1
@@ -406,7 +407,12 @@ metadata:
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/seed: "true"}
+  selector:
+    app.kubernetes.io/component: node
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: redisinfra
+    app.kubernetes.io/name: redis
+    redisinfra.io/seed: "true"
   type: ClusterIP
 ---
 # ServiceAccount cache-account

@@ -190,15 +190,17 @@ spec:
   - {kind: Secret, name: cache-auth}
   - {kind: Secret, name: cache-binding}
   - {kind: Secret, name: cache-set}
-  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
-  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  - {kind: Service, name: cache-read, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+  - kind: Service
+    name: cache
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}}
+  - {kind: Service, name: cache-read, selector: {app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}}
   - kind: Service
     name: cache-sentinel
-    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
   - kind: Service
     name: cache-sentinels
-    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
   - {kind: ServiceAccount, name: cache}
   - {kind: StatefulSet, name: cache, replicas: 3, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   - kind: StatefulSet
@@ -605,24 +607,20 @@ spec:
   podLabels: {}
   pods: app.kubernetes.io/instance=cache
   rules:
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
-  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - group: ""
+    isClusterWide: false
+    resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch, delete]
+  - {group: apps, isClusterWide: false, resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
+  - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
-  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
-  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
-  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: apps, isClusterWide: false, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors:
   - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
@@ -685,7 +683,7 @@ spec:
   clusterIP: None
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
 ---
 # Service cache-read-service
 apiVersion: v1
@@ -697,7 +695,7 @@ metadata:
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6380}]
-  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  selector: {app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
   type: ClusterIP
 ---
 # Service cache-sentinel-nodes
@@ -712,7 +710,7 @@ spec:
   clusterIP: None
   ports: [{name: sentinel, port: 26379, protocol: TCP, targetPort: 26379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
 ---
 # Service cache-sentinel-service
 apiVersion: v1
@@ -724,7 +722,7 @@ metadata:
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   ports: [{name: sentinel, port: 26379, protocol: TCP, targetPort: 26379}]
-  selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
   type: ClusterIP
 ---
 # Service cache-service
@@ -737,7 +735,7 @@ metadata:
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
-  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
   type: ClusterIP
 ---
 # ServiceAccount cache-account

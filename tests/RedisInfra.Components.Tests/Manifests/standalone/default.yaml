@@ -80,12 +80,13 @@ spec:
     selector:
       app.kubernetes.io/component: node
       app.kubernetes.io/instance: cache
+      app.kubernetes.io/managed-by: redisinfra
       app.kubernetes.io/name: redis
       redisinfra.io/workload: StatefulSet
       statefulset.kubernetes.io/pod-name: cache-0
   - kind: Service
     name: cache-nodes
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, redisinfra.io/workload: StatefulSet}
   - {kind: ServiceAccount, name: cache}
   - kind: StatefulSet
     name: cache
@@ -181,24 +182,20 @@ spec:
   podLabels: {}
   pods: app.kubernetes.io/instance=cache
   rules:
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
-  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - group: ""
+    isClusterWide: false
+    resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch, delete]
+  - {group: apps, isClusterWide: false, resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
+  - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
-  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
-  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
-  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get, create, patch, list, watch]}
   selectors: [{app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}]
   service: cache
   sizes: {cache: 1}
@@ -240,7 +237,7 @@ spec:
   clusterIP: None
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, redisinfra.io/workload: StatefulSet}
 ---
 # Service cache-service
 apiVersion: v1
@@ -256,6 +253,7 @@ spec:
   selector:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: redisinfra
     app.kubernetes.io/name: redis
     redisinfra.io/workload: StatefulSet
     statefulset.kubernetes.io/pod-name: cache-0

@@ -226,9 +226,15 @@ spec:
     selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
   - {kind: Secret, name: cache-auth}
   - {kind: Secret, name: cache-binding-main}
-  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
-  - {kind: Service, name: cache-proxies, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
-  - {kind: Service, name: cache-shards, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: Service
+    name: cache
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
+  - kind: Service
+    name: cache-proxies
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
+  - kind: Service
+    name: cache-shards
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
   - {kind: ServiceAccount, name: cache}
   - kind: StatefulSet
     name: cache-main
@@ -411,24 +417,20 @@ spec:
   podLabels: {}
   pods: app.kubernetes.io/instance in (cache)
   rules:
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
-  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - group: ""
+    isClusterWide: false
+    resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch, delete]
+  - {group: apps, isClusterWide: false, resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
+  - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
-  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
-  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
-  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: apps, isClusterWide: false, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   selectors:
   - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
   - {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
@@ -481,7 +483,7 @@ metadata:
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   ports: [{name: main, port: 22121, protocol: TCP, targetPort: 22121}]
-  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
   type: ClusterIP
 ---
 # Service cache-shards
@@ -496,7 +498,7 @@ spec:
   clusterIP: None
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+  selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
 ---
 # Service cache-stats
 apiVersion: v1
@@ -510,7 +512,7 @@ spec:
   clusterIP: None
   ports: [{name: stats, port: 22222, protocol: TCP, targetPort: 22222}]
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
 ---
 # ServiceAccount cache-account
 apiVersion: v1

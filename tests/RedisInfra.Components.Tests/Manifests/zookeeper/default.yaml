@@ -64,8 +64,10 @@ spec:
   - {kind: Secret, name: zk-auth}
   - {kind: Secret, name: zk-ensemble}
   - {kind: Secret, name: zk-founded}
-  - {kind: Service, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
-  - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - kind: Service
+    name: zk
+    selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+  - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra}}
   - {kind: ServiceAccount, name: zk}
   - {kind: StatefulSet, name: zk, replicas: 3, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
   redundancy: {deployment: zk, faultTolerance: zone, groups: [{kind: ensemble, copies: 3, shards: 1, workload: zk}]}
@@ -178,25 +180,20 @@ spec:
   podLabels: {}
   pods: app.kubernetes.io/instance=zk
   rules:
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, serviceaccounts], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [services], verbs: [get, create, patch, list, watch]}
-  - {group: "", isClusterWide: false, resources: [pods, endpoints], verbs: [list, watch]}
-  - {group: "", isClusterWide: false, resources: [configmaps, secrets, pods], verbs: [list, delete]}
-  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [list]}
+  - group: ""
+    isClusterWide: false
+    resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch, delete]
+  - {group: apps, isClusterWide: false, resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete]}
+  - {group: batch, isClusterWide: false, resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
+  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
+  - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
+  - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}
-  - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
-  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
-  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
-  - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
-  - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
-  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors: [{app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}]
   service: zk
@@ -239,7 +236,7 @@ spec:
   - {name: peer, port: 2888, protocol: TCP, targetPort: 2888}
   - {name: election, port: 3888, protocol: TCP, targetPort: 3888}
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}
+  selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra}
 ---
 # Service zk-service
 apiVersion: v1
@@ -251,7 +248,7 @@ metadata:
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   ports: [{name: client, port: 2181, protocol: TCP, targetPort: 2181}]
-  selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}
+  selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
   type: ClusterIP
 ---
 # ServiceAccount zk-account

@@ -1,0 +1,24 @@
+# Enough for previews, up, destroy and the daily commands in one namespace: docs/how-to/production.md#permissions.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: redisinfra }
+rules:
+- apiGroups: [""]
+  resources: [pods, services, secrets, configmaps, serviceaccounts, persistentvolumeclaims]
+  verbs: [get, list, watch, create, patch, delete]
+- { apiGroups: [apps], resources: [statefulsets, deployments], verbs: [get, list, watch, create, patch, delete] }
+- { apiGroups: [batch], resources: [jobs, cronjobs], verbs: [get, list, watch, create, patch, delete] }
+- { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete] }
+- { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete] }
+- { apiGroups: [""], resources: [events, endpoints, resourcequotas], verbs: [get, list, watch] }
+- { apiGroups: [apps], resources: [replicasets, controllerrevisions], verbs: [get, list, watch] }
+- { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch] }
+- { apiGroups: [""], resources: [pods/log], verbs: [get] }
+- { apiGroups: [""], resources: [pods/eviction], verbs: [create] }
+- { apiGroups: [""], resources: [pods/portforward], verbs: [get, create] }
+# Only for tls.issuer.
+- { apiGroups: [cert-manager.io], resources: [certificates], verbs: [get, list, watch, create, patch, delete] }
+# Only for monitoring with the Prometheus operator.
+- apiGroups: [monitoring.coreos.com]
+  resources: [servicemonitors, prometheusrules]
+  verbs: [get, list, watch, create, patch, delete]
