@@ -23,7 +23,7 @@ has_conda() { command -v micromamba > /dev/null; }
 
 # Prints the function that builds the image, and its arguments.
 recipe() {
-  case $name in
+  case ${name#mirror.example/} in # the prefix of a test that rewrites the names of images
     registry.k8s.io/pause:3.4) echo pause ;;
     "$(default Redis)") if has_conda; then echo server redis $REDIS_VERSION; else echo debian_servers; fi ;;
     "$(default Valkey)" | docker.io/lab/valkey:default) echo server valkey $VALKEY_VERSION ;;

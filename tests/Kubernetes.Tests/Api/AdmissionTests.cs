@@ -49,7 +49,7 @@ public sealed class AdmissionTests(LabNamespace ns) : IClassFixture<LabNamespace
     [LabFact]
     public async Task DryRun_UserMayNotCreatePods_IsAMissingPermission()
     {
-        using var user = await RestrictedUser.WithAsync(ns, "[]");
+        await using var user = await RestrictedUser.WithAsync(ns, "[]");
         await using var client = await KubeClient.ConnectAsync(new KubeTarget(user.Kubeconfig, Lab.Context, ns.Name));
 
         Assert.True((await DryRunAsync(client, Manifests.Pod("dry-run"))).IsMissingPermission);

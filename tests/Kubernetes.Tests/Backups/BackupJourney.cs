@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Kubernetes.Tests.Placement;
-using Kubernetes.Tests.Preflight;
 using Kubernetes.Tests.Storage;
 using RedisInfra.Contract.Backups.Format;
 using static Kubernetes.Tests.Harness.SmallDeployment;
@@ -220,7 +219,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
             {{DeletedClaims}}
             backups: { to: {{Bucket.Target}}, {{Encrypted}}, {{s_never}} }
             """);
-        await RestrictedUser.DeployWithListedPermissionsAsync(Project, Project.Place);
+        (await Project.UpAsync()).Succeeded();
         await WriteKeysAsync(s_early, "saved");
         (await Project.RunAsync("backup run")).Succeeded().Says("has 60 keys in");
     }
@@ -229,7 +228,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
     /// <returns>The rest of that runbook.</returns>
     private async Task<Runbook> PrepareNamespaceAsync(CliProject project, string key)
     {
-        await project.KubectlAsync("label", "ns", project.Namespace, "pod-security.kubernetes.io/enforce=restricted");
+        await project.EnforceRestrictedPodSecurityAsync();
         await Bucket.CreateCaSecretAsync(project);
         var page = new Runbook(project, Page, "The Kubernetes cluster is gone");
         page.Variables["AWS_ACCESS_KEY_ID"] = LabBucket.Login;

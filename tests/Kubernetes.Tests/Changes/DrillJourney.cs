@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Kubernetes.Tests.Preflight;
 using RedisInfra.Cli.Common;
 using RedisInfra.Provider.Security;
 using RedisInfra.Redis.Resp;
@@ -79,15 +78,11 @@ public class DrillJourney(Journey.State state) : Journey(state)
         Project.Set($"{name}.image", "docker.io/lab/redis:8.8.0");
     });
 
+    /// <summary>A pipeline often has no ClusterRole.</summary>
+    protected override bool HasClusterRole => false;
+
     protected override async Task DeployAsync()
     {
-        using var pipeline = await RestrictedUser.WithAsync(Project.Place, "[]");
-        await Project.ApplyAsync(Find("docs/how-to/production.md", "(apiVersion: rbac[^`]*)"));
-        await Project.KubectlAsync(
-            "create", "rolebinding", "pipeline", "--role=redisinfra", $"--serviceaccount={Project.Namespace}:few");
-        var kubeconfig = Path.Combine(Project.Folder, "kubeconfig");
-        File.Copy(pipeline.Kubeconfig, kubeconfig);
-        Project.Environment["KUBECONFIG"] = kubeconfig;
         foreach (var name in Topologies)
         {
             await Project.CreateClaimAsync($"backups-{name}");

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Kubernetes.Tests.Preflight;
 using RedisInfra.Cli.Common;
 using RedisInfra.Kubernetes;
 using YamlDotNet.RepresentationModel;
@@ -176,6 +177,16 @@ internal sealed partial class CliProject : IAsyncDisposable
         _owned.Push(owned);
         return owned;
     }
+
+    /// <summary>From now on, commands only have the published roles.</summary>
+    /// <param name="hasClusterRole">Whether they also have the optional ClusterRole.</param>
+    /// <param name="place">The namespace of the Role; the project's by default.</param>
+    public async Task UsePublishedRolesAsync(bool hasClusterRole, LabNamespace? place = null) =>
+        Environment["KUBECONFIG"] =
+            Own(await RestrictedUser.WithPublishedRolesAsync(place ?? Place, hasClusterRole)).Kubeconfig;
+
+    public Task EnforceRestrictedPodSecurityAsync() =>
+        KubectlAsync("label", "--overwrite", "namespace", Namespace, "pod-security.kubernetes.io/enforce=restricted");
 
     /// <summary>Starts a command for this stack. The verb may include a subcommand.</summary>
     public CliRun Start(string verb, params string[] more)

@@ -13,15 +13,26 @@ public abstract class Journey(Journey.State state) : IClassFixture<Journey.State
 {
     internal CliProject Project => state.Project!;
 
+    /// <summary>Whether commands have the optional ClusterRole, besides the published Role.</summary>
+    protected virtual bool HasClusterRole => true;
+
     public async Task InitializeAsync()
     {
         if (state.Project is not null)
             return;
         state.Project = await CliProject.CreateAsync();
+        await RestrictAsync();
         await DeployAsync();
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
+
+    /// <summary>Makes the lab as strict as a user's cluster may be.</summary>
+    protected virtual async Task RestrictAsync()
+    {
+        await Project.EnforceRestrictedPodSecurityAsync();
+        await Project.UsePublishedRolesAsync(HasClusterRole);
+    }
 
     /// <summary>Deploys the stack that the journey starts from, and writes its keys.</summary>
     protected abstract Task DeployAsync();

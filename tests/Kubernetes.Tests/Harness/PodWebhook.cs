@@ -11,14 +11,17 @@ using System.Text.Json.Nodes;
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>
-/// A mutating admission webhook in the test's process. It gives each new pod of one namespace a label, and its
-/// containers a variable and another CPU request.
+/// A mutating admission webhook in the test's process, which changes each new pod of one namespace as managed clusters
+/// do. It adds a label, a variable and a sidecar, raises the requests for CPU, and rewrites the names of images.
 /// </summary>
 internal sealed class PodWebhook : IAsyncDisposable
 {
     public const string Label = "example.com/mutated";
     private const string Variable = "MUTATED";
-    private const string CpuRequest = "23m";
+    private const string CpuRequest = "53m";
+
+    /// <summary>infra/lab/image.sh knows this prefix.</summary>
+    private const string Mirror = "mirror.example/";
 
     /// <summary>The address of this machine in the lab's network.</summary>
     private static readonly IPAddress s_address = IPAddress.Parse("10.250.0.1");
@@ -35,6 +38,9 @@ internal sealed class PodWebhook : IAsyncDisposable
         _listener.Start();
         _serving = ServeAsync();
     }
+
+    /// <summary>A label that a node must have to take the new pods; null for none.</summary>
+    public string? RequiredNodeLabel { get; set; }
 
     public Task RegisterAsync() => Lab.ApplyAsync($$"""
         { "apiVersion": "admissionregistration.k8s.io/v1", "kind": "MutatingWebhookConfiguration",
@@ -110,21 +116,19 @@ internal sealed class PodWebhook : IAsyncDisposable
         return body;
     }
 
-    private static JsonObject Review(JsonNode request)
+    private JsonObject Review(JsonNode request)
     {
         var labels = request["object"]!["metadata"]!["labels"]?.DeepClone() ?? new JsonObject();
         labels[Label] = "yes";
-        var containers = request["object"]!["spec"]!["containers"]!.DeepClone().AsArray();
-        foreach (var container in containers.OfType<JsonObject>())
-        {
-            container["env"] ??= new JsonArray();
-            JsonNode variable = new JsonObject { ["name"] = Variable, ["value"] = "yes" };
-            container["env"]!.AsArray().Add(variable);
-            if (container["resources"]?["requests"] is JsonObject requests)
-                requests["cpu"] = CpuRequest;
-        }
+        var spec = request["object"]!["spec"]!.DeepClone();
+        var first = (spec["initContainers"] ??= new JsonArray()).AsArray();
+        first.Insert(0, Sidecar(spec["containers"]![0]!));
+        foreach (var container in first.Concat(spec["containers"]!.AsArray()))
+            Change(container!);
+        if (RequiredNodeLabel is { } label)
+            spec["nodeSelector"] = new JsonObject { [label] = "yes" };
 
-        var patch = new JsonArray(Set("/metadata/labels", labels), Set("/spec/containers", containers));
+        var patch = new JsonArray(Set("/metadata/labels", labels), Set("/spec", spec));
         return new JsonObject
         {
             ["apiVersion"] = "admission.k8s.io/v1",
@@ -138,6 +142,25 @@ internal sealed class PodWebhook : IAsyncDisposable
             },
         };
     }
+
+    private static void Change(JsonNode container)
+    {
+        container["image"] = $"{Mirror}{container["image"]}";
+        JsonNode variable = new JsonObject { ["name"] = Variable, ["value"] = "yes" };
+        (container["env"] ??= new JsonArray()).AsArray().Add(variable);
+        if (container["resources"]?["requests"] is JsonObject requests)
+            requests["cpu"] = CpuRequest;
+    }
+
+    /// <summary>A native sidecar, like the proxy of a service mesh. It intercepts nothing.</summary>
+    private static JsonObject Sidecar(JsonNode main) => new()
+    {
+        ["name"] = "injected",
+        ["image"] = Lab.OldRedisImage,
+        ["command"] = new JsonArray("sh", "-c", "trap exit TERM; sleep 86400 & wait"),
+        ["restartPolicy"] = "Always",
+        ["securityContext"] = main["securityContext"]?.DeepClone(),
+    };
 
     private static JsonObject Set(string path, JsonNode value) =>
         new() { ["op"] = "add", ["path"] = path, ["value"] = value };

@@ -1,5 +1,3 @@
-using Kubernetes.Tests.Preflight;
-
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>A deployment of each topology with its NetworkPolicies, in the near namespace of a network.</summary>
@@ -54,7 +52,8 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                   {{InPods}}
                   resources: { cpu: 10m, memory: 256Mi }
             """);
-        await RestrictedUser.DeployWithListedPermissionsAsync(_project, Network.Near);
+        await _project.UsePublishedRolesAsync(hasClusterRole: false, Network.Near);
+        (await _project.UpAsync()).Succeeded();
     }
 
     public async Task DisposeAsync()

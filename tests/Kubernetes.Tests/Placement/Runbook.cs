@@ -9,13 +9,13 @@ namespace Kubernetes.Tests.Placement;
 /// </summary>
 internal sealed partial class Runbook
 {
-    /// <summary>$0 is the launcher.</summary>
+    /// <summary>$0 is the launcher. The commands with kubectl are an administrator's.</summary>
     private const string Prelude = """
         redisinfra() {
           [ "$1" = status ] || [ "$1" = backup ] || set -- "$@" --yes
           "$0" "$@"
         }
-        kubectl() { command kubectl --namespace "$NAMESPACE" "$@"; }
+        kubectl() { KUBECONFIG=$LAB_KUBECONFIG command kubectl --namespace "$NAMESPACE" "$@"; }
         """;
 
     private readonly CliProject _project;
@@ -73,6 +73,7 @@ internal sealed partial class Runbook
         var environment = new Dictionary<string, string?>(_project.Environment)
         {
             ["PULUMI_STACK"] = CliProject.Stack,
+            ["LAB_KUBECONFIG"] = Lab.Kubeconfig,
             ["NAMESPACE"] = _project.Namespace,
         };
         foreach (var (name, value) in Variables)

@@ -34,7 +34,7 @@ public sealed class PermissionsTests : ProjectFixture
     [LabFact]
     public async Task Read_UserWithFewRights_MissingOnesAreFindingsAndUnreadableFactsAreNot()
     {
-        using var user = await RestrictedUser.WithAsync(Project.Place, Few);
+        await using var user = await RestrictedUser.WithAsync(Project.Place, Few);
 
         await using var client = await KubeClient.ConnectAsync(new(user.Kubeconfig, Lab.Context, Project.Namespace));
         var facts = await new PreflightReader(client, Project.Namespace).ReadAsync(s_needs, default);
@@ -56,7 +56,7 @@ public sealed class PermissionsTests : ProjectFixture
     [LabFact]
     public async Task Up_UserWithFewRights_IsToldAllThatAreMissingAndNothingIsMade()
     {
-        using var user = await RestrictedUser.WithAsync(Project.Place, Few);
+        await using var user = await RestrictedUser.WithAsync(Project.Place, Few);
         Project.Environment["KUBECONFIG"] = user.Kubeconfig;
 
         var output = (await Project.RunAsync("up", "--yes")).Failed("RI4606").Output;
@@ -64,26 +64,11 @@ public sealed class PermissionsTests : ProjectFixture
         var finding = output.Split('\n').First(line => line.Contains("RI4007 RedisCluster", StringComparison.Ordinal));
         string[] rights =
         [
-            "create, patch, list, delete secrets", "serviceaccounts", "poddisruptionbudgets.policy", "networkpolicies",
-            "get, create, patch, list, watch services, statefulsets.apps", "pods/portforward",
-            $"in namespace \"{Project.Namespace}\"",
+            "list, watch, create, patch, delete secrets", "serviceaccounts", "poddisruptionbudgets.policy",
+            "networkpolicies", "statefulsets.apps", "pods/portforward", $"in namespace \"{Project.Namespace}\"",
         ];
         Assert.All(rights, right => Assert.Contains(right, finding, StringComparison.Ordinal));
         Assert.DoesNotContain("pods/exec", finding, StringComparison.Ordinal);
-        Assert.Equal(["ServiceAccount/few"], (await Project.ObjectsAsync()).Keys);
-    }
-
-    /// <summary>NetworkPolicyTests does this for all topologies at once, where they share their permissions.</summary>
-    [LabTheory]
-    [Trait("Category", "Soak")]
-    [InlineData("topology: standalone")]
-    [InlineData("topology: cluster\nreplicasPerShard: 0")]
-    [InlineData("topology: sentinel")]
-    [InlineData("topology: twemproxy\npools: { main: { shards: 1 } }")]
-    [InlineData("topology: zookeeper\nservers: 1")]
-    public Task Up_UserWithTheListedRights_DeploysEachTopologyAlone(string lines)
-    {
-        Project.WriteDeployment("orders", lines);
-        return RestrictedUser.DeployWithListedPermissionsAsync(Project, Project.Place);
+        Assert.Empty(await Project.ObjectsAsync());
     }
 }

@@ -7,8 +7,7 @@ public sealed class NfsMistakeTests : ProjectFixture
     public async Task Up_WrongExports_LeavesNothing_AndNeitherDoesDestroyAfterAKill()
     {
         Directory.CreateDirectory(Project.NfsFolder).UnixFileMode = (UnixFileMode)0b111_101_101;
-        await Project.KubectlAsync(
-            "label", "--overwrite", "namespace", Project.Namespace, "pod-security.kubernetes.io/enforce=restricted");
+        await Project.EnforceRestrictedPodSecurityAsync();
         Project.WriteDeployments(("missing", ServerIn("/missing")), ("locked", ServerIn("")));
 
         (await Project.UpAsync()).Failed("RI2622 ", "has no such export", "RI2611 ", "user 999 cannot write");

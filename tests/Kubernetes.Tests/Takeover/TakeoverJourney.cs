@@ -74,5 +74,8 @@ public sealed class TakeoverJourney(Journey.State state) : Journey(state)
         await Takeover.FinishAsync();
     }
 
+    /// <summary>Others' charts don't meet the restricted Pod Security level, and a takeover patches them.</summary>
+    protected override Task RestrictAsync() => Task.CompletedTask;
+
     protected override Task DeployAsync() => Project.Own(new ChartTakeover(Project, Chart.Sentinel)).InstallAsync();
 }
