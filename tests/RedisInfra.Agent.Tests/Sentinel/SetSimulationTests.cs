@@ -26,6 +26,9 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Replica_IsPromotedWhileItsAgentWaitsForAnAnswer_DoesNotStop() => Run(new(9884));
 
     [Fact]
+    public void Replica_ThatLeavesWithTheOnlyCopyOfAWrite_IsPromotedFirst() => Run(new(9342));
+
+    [Fact]
     public void Replay_OneSeed_HasTheSameTrace() =>
         Seeds.Replay(output, (seed, trace) => Run(new(seed) { Trace = trace }));
 

@@ -44,7 +44,10 @@ internal static class MasterElection
         var best = running.MaxBy(member => Rank(member, set))!;
         if (best.Host != self.Host)
             return Hold($"no master answers, and {best.Host} has the newest data of the reachable members");
-        if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
+
+        // A leaving member is only promotable if no other replica has all writes. It then switches over.
+        var hasDeclined = self is { IsLeaving: true, IsPromotable: false };
+        if (hasDeclined || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
             return Hold("no master answers, and another member is about to be promoted");
 
         // A candidate announces itself, and then queries its peers again. So of two candidates that hear each other, at

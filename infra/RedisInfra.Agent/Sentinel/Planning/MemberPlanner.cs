@@ -166,7 +166,7 @@ public static class MemberPlanner
         // While a master takes writes, an equal offset only lasts until the next write.
         bool IsCurrent(MemberReport replica) => self.IsLinkUp
             ? replica.IsLinkUp && replica.Upstream == self.Upstream
-            : replica.ReplicationId != self.ReplicationId || replica.Offset >= self.Offset;
+            : replica.IsPromotable && (replica.ReplicationId != self.ReplicationId || replica.Offset >= self.Offset);
     }
 
     private static MemberDecision PlanMaster(MemberInput input)
