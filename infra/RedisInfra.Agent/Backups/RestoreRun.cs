@@ -137,7 +137,7 @@ internal sealed class RestoreRun(
             var survey = await BeginAsync(target, journal);
             await getHeadroom(target);
             await new RestoreCopy(Scope, source, target, survey, journal).RunAsync();
-            JobPod.Log.Write("keep", "waiting for disks and replicas");
+            JobPod.Log.Write("keep", "saving and replicating the keys");
             var masters = await ObserveAsync(target, survey, journal, flushes);
             var verdict = new RestoreVerdict(settings, survey.Room, masters);
             if (verdict.Failure() is { } failure)

@@ -8,6 +8,7 @@ using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -117,12 +118,19 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         _ => false,
     };
 
+    /// <summary>A log gets no progress, but it says why the Job's pod doesn't start.</summary>
+    private static void ReportReason(string progress)
+    {
+        if (progress.StartsWith(NotReadyReason.ProgressPrefix, StringComparison.Ordinal))
+            Terminal.Report(progress);
+    }
+
     private async Task<LogLine> RunWithProgressAsync(
         ParseResult parsed, KubeClient client, BackupJob job, string[] command, BackupDownload? download,
         CancellationToken cancellationToken)
     {
         if (parsed.GetValue(Json) || !console.Profile.Capabilities.Interactive)
-            return await job.RunAsync(client, command, _ => { }, cancellationToken);
+            return await job.RunAsync(client, command, ReportReason, cancellationToken);
         return await console.Progress().AutoClear(true)
             .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
             .StartAsync(bars =>

@@ -7,6 +7,9 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// <param name="Container">The container, if the reason is about one.</param>
 public sealed record NotReadyReason(ReasonKind Kind, string About, string Message, string? Container = null)
 {
+    /// <summary>The beginning of a progress message that gives a reason.</summary>
+    public const string ProgressPrefix = "waiting for ";
+
     /// <summary>Whether the reason isn't worth waiting for, although reasons of its kind usually are.</summary>
     internal bool IsFinal { get; init; }
 

@@ -11,7 +11,7 @@ internal sealed class ProgressReport(Action<string>? report)
         foreach (var reason in state.Reasons)
         {
             if (_reported.Add((reason.Kind, reason.About)))
-                report?.Invoke($"waiting for {reason}");
+                report?.Invoke($"{NotReadyReason.ProgressPrefix}{reason}");
         }
 
         if (state.Summary != _last)
