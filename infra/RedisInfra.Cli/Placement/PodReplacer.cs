@@ -94,9 +94,7 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
         foreach (var pvc in steps.SelectMany(PvcsCreatedByUp))
             console.WriteLine($"To create the PVC {pvc} again, run: redisinfra up --refresh");
         console.WriteLine(
-            $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
-            + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
-            + $"you run: kubectl delete node {node}\nAll changes are made, so you can interrupt the wait.");
+            $"{DestructiveAdvice.UnblockReplacedPods(node)}\nAll changes are made, so you can interrupt the wait.");
     }
 
     /// <summary>A StatefulSet only creates the PVCs of its templates, whose names end with the pod's name.</summary>

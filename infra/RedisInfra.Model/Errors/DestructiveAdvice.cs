@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Errors;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Errors;
@@ -132,6 +133,12 @@ public static class DestructiveAdvice
         var replace = $"Only if its machine is off for good, run redisinfra replace-node {node}";
         return deletesNode ? $"{replace}, and then delete the Node" : replace;
     }
+
+    /// <summary>Advice for the new pods that don't start, after a person has confirmed that the node is off.</summary>
+    public static string UnblockReplacedPods(string node) =>
+        $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
+        + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
+        + $"you run: kubectl delete node {node}";
 
     /// <summary>Offers to replace a cluster's master that its replica can't connect to.</summary>
     public static string ForceFailover(string deployment, string master, string replica) =>

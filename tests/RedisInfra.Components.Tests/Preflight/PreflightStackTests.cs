@@ -48,7 +48,6 @@ public sealed class PreflightStackTests
 
     [Theory]
     [InlineData("twemproxy", "clusterDomain: other.example", "ClusterDomain = \"other.example\"")]
-    [InlineData("twemproxy", "shards: 3, spread: required, topologyKey: rack", "spreads 3 shards of pool \"a\"")]
     [InlineData("standalone", "service: { type: NodePort, nodePort: 30079 }", "30079 is taken by Service web")]
     [InlineData("standalone", "monitoring: { required: true }", "RI4008 monitoring")]
     public async Task Preview_SettingDoesNotFitTheCluster_IsRefused(string topology, string setting, string says)
@@ -59,6 +58,14 @@ public sealed class PreflightStackTests
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() => stack.PreviewAsync(setting));
 
         refusal.Message.Says(says);
+    }
+
+    [Fact]
+    public async Task Preview_NoNodeSuitsARequiredSpreadYet_OnlyWarns()
+    {
+        var preview = await new FakeStack("twemproxy").PreviewAsync("shards: 3, spread: required, topologyKey: rack");
+
+        preview.Says("RI4602 ", "spreads 3 shards of pool \"a\"");
     }
 
     [Theory]

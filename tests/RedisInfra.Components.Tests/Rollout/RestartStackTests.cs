@@ -49,8 +49,7 @@ public sealed class RestartStackTests
         };
 
         await stack.RefusesAsync(
-            "resources: { memory: 100Gi }",
-            "RI4810 ", "no such PriorityClass", "small allows 1Gi", "the largest node has");
+            "resources: { memory: 100Gi }", "RI4810 ", "no such PriorityClass", "small allows 1Gi");
     }
 
     [Theory, Topologies(Except = "zookeeper")]
@@ -133,7 +132,7 @@ public sealed class RestartStackTests
             return new ReadinessException("no node takes the pod", [], isTimeout: true, pod);
         };
 
-        (await stack.PreviewAsync(Change)).Says("until a test pod of that size has got a node");
+        (await stack.PreviewAsync(Change)).Says("the largest node has", "until a test pod of that size has got a node");
         await stack.UpFailsAsync(Change, "RI4813 ", "no node takes the pod", "No pod was restarted");
         Assert.Equal([512L << 30], tried);
 
