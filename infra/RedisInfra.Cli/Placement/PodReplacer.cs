@@ -93,8 +93,8 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
             console.WriteLine($"{successor?.Name ?? old.Name} isn't ready: {successor?.State ?? "it is missing"}");
         foreach (var pvc in steps.SelectMany(PvcsCreatedByUp))
             console.WriteLine($"To create the PVC {pvc} again, run: redisinfra up --refresh");
-        console.WriteLine(
-            $"{DestructiveAdvice.UnblockReplacedPods(node)}\nAll changes are made, so you can interrupt the wait.");
+        console.WriteLine(DestructiveAdvice.UnblockReplacedPods(node, NodeTaint.OutOfService));
+        console.WriteLine("All changes are made, so you can interrupt the wait.");
     }
 
     /// <summary>A StatefulSet only creates the PVCs of its templates, whose names end with the pod's name.</summary>

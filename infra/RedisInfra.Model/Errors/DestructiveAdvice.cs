@@ -1,5 +1,4 @@
 using RedisInfra.Contract.Errors;
-using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Errors;
@@ -135,8 +134,8 @@ public static class DestructiveAdvice
     }
 
     /// <summary>Advice for the new pods that don't start, after a person has confirmed that the node is off.</summary>
-    public static string UnblockReplacedPods(string node) =>
-        $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
+    public static string UnblockReplacedPods(string node, string taint) =>
+        $"A pod that waits for its volume to be detached needs the taint {taint} on {node}. "
         + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
         + $"you run: kubectl delete node {node}";
 
