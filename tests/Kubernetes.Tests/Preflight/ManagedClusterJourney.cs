@@ -54,6 +54,26 @@ public sealed class ManagedClusterJourney(Journey.State state) : Journey(state)
         await AssertSettledAsync();
     }
 
+    [Step]
+    public async Task Commands_NoNodeComes_GiveUpAfterTheStartTimeout()
+    {
+        Stack.Set("pod.startTimeout", "20s");
+        (await Project.UpAsync()).Succeeded();
+        Project.Set("cluster.shards", "5");
+
+        await WithEmptyNodePoolAsync(async addNodes =>
+        {
+            (await Project.RunAsync("backup run", "sentinel")).Failed("raise pod.startTimeout");
+            (await Project.UpAsync()).Failed("isn't ready after 2", "raise pod.startTimeout");
+
+            await addNodes();
+            Stack.Set("pod.startTimeout", null);
+            return (await Project.UpAsync()).Succeeded();
+        });
+
+        await AssertSettledAsync();
+    }
+
     protected override async Task DeployAsync()
     {
         await Project.Own(new PodWebhook(Project.Namespace)).RegisterAsync();
@@ -73,18 +93,25 @@ public sealed class ManagedClusterJourney(Journey.State state) : Journey(state)
     private static string TargetOf(string name) => $"{{ claim: {{ name: backups-{name} }} }}";
 
     /// <summary>Runs a command whose pods only get a node some time after it has said that they wait for one.</summary>
-    private async Task<CliResult> WithNewNodeAsync(string verb, params string[] more)
+    private Task<CliResult> WithNewNodeAsync(string verb, params string[] more) => WithEmptyNodePoolAsync(
+        async addNodes =>
+        {
+            await using var run = Project.Start(verb, more);
+            await run.WaitForAsync(Waits, CliProject.Limit);
+            await Task.Delay(s_nodeDelay);
+            await addNodes();
+            return (await run.EndAsync(CliProject.Limit)).Succeeded();
+        });
+
+    /// <summary>No node takes a new pod until the commands call the function that they are given.</summary>
+    private async Task<CliResult> WithEmptyNodePoolAsync(Func<Func<Task>, Task<CliResult>> commands)
     {
         var webhook = Owned<PodWebhook>();
         var label = $"example.com/pool-{Guid.NewGuid():N}";
         webhook.RequiredNodeLabel = label;
-        await using var run = Project.Start(verb, more);
         try
         {
-            await run.WaitForAsync(Waits, CliProject.Limit);
-            await Task.Delay(s_nodeDelay);
-            await Lab.KubectlAsync("label", "nodes", "--all", $"{label}=yes");
-            return (await run.EndAsync(CliProject.Limit)).Succeeded();
+            return await commands(() => Lab.KubectlAsync("label", "nodes", "--all", $"{label}=yes"));
         }
         finally
         {
