@@ -48,6 +48,8 @@ switch (args)
         return await BackupCommand.RunAsync(RestoreRun.PlanAsync);
     case [BackupLayout.RestoreCommand]:
         return await BackupCommand.RunAsync(RestoreRun.RunAsync);
+    case [BackupLayout.UndoFlushCommand]:
+        return await BackupCommand.RunAsync(RestoreRun.UndoFlushAsync);
     case [PodLayout.InspectCommand]:
         return await RunAsync(pod, new InspectionSupervisor(pod));
     case [var command] when Enum.TryParse(command, ignoreCase: true, out ServerKind kind):

@@ -35,6 +35,7 @@ internal static class Root
         root.Add(new InspectCommand(console, Environment.GetEnvironmentVariable).Create());
         root.Add(new TakeoverCommands(console).Create());
         root.Add(new BackupCommands(console).Create());
+        root.Add(new RestoreCommand(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(new SwitchoverCommand(console).Create());
         root.Add(new RestartCommand(console).Create());

@@ -55,7 +55,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new MonitoringObjectsResource(environment, log),
             new BackupCheckResource(environment, log),
             new StrategyResource(
-                new RestoreCheckStrategy(environment, log), new TakeoverCheckStrategy(environment, log)),
+                new RestoreCheckStrategy(environment, log), new RestoreLockStrategy(environment, log),
+                new TakeoverCheckStrategy(environment, log)),
             new StrategyResource(new RestoreStrategy(environment, log), new TakeoverStrategy(environment, log)),
             new AliasesResource(environment, log),
             new StrategyResource(

@@ -39,6 +39,7 @@ public partial class MessageOptionTests
         ($"{Cli}Backups/BackupDownload.cs", ["backup download"]),
         ($"{Cli}Backups/DeleteCommand.cs", ["backup delete"]),
         ($"{Cli}Backups/ReleaseCommand.cs", ["backup release"]),
+        ($"{Cli}Backups/Restore", ["restore"]),
         ($"{Cli}Cluster/Arguments/AccessOptions.cs", [.. s_clusterCommands, "cluster create", "inspect"]),
         ($"{Cli}Cluster/Arguments/MoveFlags.cs", ["cluster rebalance", "cluster drain"]),
         ($"{Cli}Cluster/Creating/", ["cluster create"]),

@@ -20,6 +20,10 @@ internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomReso
     [Output("clusterIdentity")]
     public Output<string?> ClusterIdentity { get; private set; } = null!;
 
+    /// <summary>When the check took a backup for which no CronJob existed yet; null if it didn't.</summary>
+    [Output("firstBackup")]
+    public Output<string?> FirstBackup { get; private set; } = null!;
+
     internal sealed class Args(Input<BackupCheckSpec> spec) : SpecArgs<BackupCheckSpec>(spec)
     {
         /// <summary>The Job that the CronJob will have after this update.</summary>

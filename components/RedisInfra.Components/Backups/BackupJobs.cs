@@ -21,25 +21,33 @@ internal sealed class BackupJobs
     private readonly IReadOnlyList<BackupSource> _sources;
     private readonly List<BackupCheck> _checks = [];
 
-    private BackupJobs(RedisScope scope, RedisBackupArgs args, IReadOnlyList<BackupSource> sources)
+    private BackupJobs(RedisScope scope, RedisBackupArgs args, BackupPod pod, IReadOnlyList<BackupSource> sources)
     {
         _scope = scope;
         _args = args;
         _sources = sources;
-        _pod = new BackupPod(scope, args, args.To, BackupLayout.Role);
+        _pod = pod;
     }
 
     /// <summary>
-    /// Declares the checks, for which all later children wait. The users, the agent and the NetworkPolicies must have
-    /// been declared.
+    /// Declares the locks of restores and the checks, for which all later children wait. The users, the agent and the
+    /// NetworkPolicies must have been declared.
     /// </summary>
     /// <returns>The backups; null if none are declared.</returns>
     public static BackupJobs? DeclareChecks(RedisScope scope, params IReadOnlyList<BackupSource> sources)
     {
-        if (scope.Args.Backups is not { } args)
+        // A pool does all this for its shards.
+        if (scope.IsNested)
             return null;
 
-        var backups = new BackupJobs(scope, args, sources);
+        var args = scope.Args.Backups;
+        var pod = new BackupPod(scope, args ?? RestoreLock.DefaultArgs(), args?.To, BackupLayout.Role);
+        foreach (var source in sources)
+            RestoreLock.Declare(scope, source, pod, FolderOf(scope, source));
+        if (args is null)
+            return null;
+
+        var backups = new BackupJobs(scope, args, pod, sources);
         backups._checks.AddRange(sources.Select(backups.DeclareCheck));
         scope.LaterChildrenWaitFor(backups._checks[^1]);
         scope.BackupMonitoring = BackupAlerts.Create(scope.Name, [.. sources.Select(backups.NameOf)], args);
@@ -63,7 +71,8 @@ internal sealed class BackupJobs
             AddCosts(source);
             var settings = Output.Tuple(SettingsOf(source), check.RequiredFingerprint, check.ClusterIdentity).Apply(
                 known => known.Item1 with { RequiredFingerprint = known.Item2, ClusterIdentity = known.Item3 ?? "" });
-            DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers);
+            DeclareCronJob(
+                name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers, check.FirstBackup);
             var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
                 .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });
             DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand, test), servers);
@@ -73,6 +82,9 @@ internal sealed class BackupJobs
                 _pod.JobOf(source, BackupLayout.HoldCommand, settings), servers);
         }
     }
+
+    private static Output<string> FolderOf(RedisScope scope, BackupSource source) =>
+        (scope.Args.Backups?.To.Folder ?? scope.Name).Apply(path => path + source.Suffix);
 
     /// <summary>The Jobs of the CronJobs depend on the outputs of the check, which a preview may not know.</summary>
     private void AddCosts(BackupSource source) => _scope.Inventory.Costs.AddJobs(
@@ -97,7 +109,7 @@ internal sealed class BackupJobs
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {
-        var folder = (_args.To.Folder ?? _scope.Name).Apply(path => path + source.Suffix);
+        var folder = FolderOf(_scope, source);
         return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
         {
             Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
@@ -142,10 +154,13 @@ internal sealed class BackupJobs
         return new($"{NameOf(source)}-check", args, _scope.ChildAfterAll());
     }
 
-    private void DeclareCronJob(string name, string schedule, JobSpecArgs job, Resource[] dependsOn)
+    private void DeclareCronJob(
+        string name, string schedule, JobSpecArgs job, Resource[] dependsOn, Output<string?>? firstBackup = null)
     {
         var metadata = _scope.Meta(name, _pod.Labels);
         metadata.Annotations.Add(BackupLayout.OverdueAfter, $"{CronSchedule.OverdueSeconds(schedule)}");
+        if (firstBackup is not null)
+            metadata.Annotations.Add(BackupLayout.FirstBackup, firstBackup.Apply(time => time ?? ""));
         _ = new CronJob(
             name,
             new CronJobArgs

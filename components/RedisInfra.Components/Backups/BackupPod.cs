@@ -14,7 +14,6 @@ namespace RedisInfra.Components;
 internal sealed class BackupPod
 {
     private const string RestoreVolume = "restore";
-    private const string RestoreSourceVolume = "restore-source";
     private const string RunVolume = "run";
     private const string ScratchVolume = BackupLayout.ScratchVolume;
     private const string TargetVolume = "target";
@@ -24,15 +23,18 @@ internal sealed class BackupPod
 
     private readonly RedisScope _scope;
     private readonly RedisJobArgs _args;
+    private readonly bool _hasStorage;
 
     /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the PVC of an NFS export.</summary>
-    public BackupPod(RedisScope scope, RedisJobArgs args, RedisBackupTarget target, string role)
+    /// <remarks>Without a target, the pods can only undo a flush.</remarks>
+    public BackupPod(RedisScope scope, RedisJobArgs args, RedisBackupTarget? target, string role)
     {
         _scope = scope;
         _args = args;
         Name = scope.ChildName(role);
         Labels = Components.Labels.ForJobs(scope.Name, role);
-        Remote = RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
+        _hasStorage = target is not null;
+        Remote = target is null ? RcloneRemote.None : RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
 
         var metadata = scope.Meta(Name, Labels);
         metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
@@ -40,7 +42,7 @@ internal sealed class BackupPod
             $"{Name}-account", new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
             scope.Child());
 
-        var policies = new NetworkPolicies(scope) { MayConnectAnywhere = Remote.PvcName is null };
+        var policies = new NetworkPolicies(scope) { MayConnectAnywhere = _hasStorage && Remote.PvcName is null };
         policies.Declare($"{role}-policy", Name, Labels, selector: Labels);
     }
 
@@ -92,13 +94,9 @@ internal sealed class BackupPod
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command, size);
         if (command == BackupLayout.RunCommand)
-        {
-            var restore = _scope.ChildName(RestoreJob.RoleOf(source.Pool));
-            pod.Volumes.Add(SecretOfRestore(RestoreVolume, restore));
-            pod.Volumes.Add(SecretOfRestore(RestoreSourceVolume, RestoredBackup.SecretOf(restore)));
-        }
-
-        pod.InitContainers.Add(Rclone());
+            pod.Volumes.Add(RecordOfRestore(_scope.ChildName(RestoreJob.RoleOf(source.Pool))));
+        if (_hasStorage)
+            pod.InitContainers.Add(Rclone());
         pod.Containers.Add(Agent(command, settings));
         if (alias is not null)
             pod.HostAliases = alias;
@@ -150,13 +148,10 @@ internal sealed class BackupPod
         new VolumeMountArgs { Name = ScratchVolume, MountPath = BackupLayout.Scratch },
     ];
 
-    /// <summary>
-    /// These Secrets tell a backup whether a restore is unfinished, and which backup it needs. They are mounted even if
-    /// no restore is declared, because an update only changes the CronJobs after its restore has finished.
-    /// </summary>
-    private static VolumeArgs SecretOfRestore(string volume, string secret) => new()
+    /// <summary>This Secret tells a backup that a restore is unfinished, and which backup it needs.</summary>
+    private static VolumeArgs RecordOfRestore(string secret) => new()
     {
-        Name = volume,
+        Name = RestoreVolume,
         Secret = new SecretVolumeSourceArgs
         {
             SecretName = secret,
@@ -197,8 +192,6 @@ internal sealed class BackupPod
         {
             mounts.Add(
                 new VolumeMountArgs { Name = RestoreVolume, MountPath = RestoreSecret.Folder, ReadOnly = true });
-            mounts.Add(
-                new VolumeMountArgs { Name = RestoreSourceVolume, MountPath = RestoredBackup.Folder, ReadOnly = true });
         }
 
         if (_args.EncryptionSecret is not null)

@@ -30,6 +30,12 @@ internal sealed record BackupSource(
     /// <summary>The settings that decide which shard of the pool has a key; empty for other topologies.</summary>
     public string Ring { get; init; } = "";
 
+    /// <inheritdoc cref="RestoreRequest.Ring"/>
+    public string? RingLines { get; init; }
+
+    /// <summary>What a Redis Cluster divides evenly among its shards; empty for other topologies.</summary>
+    public string Balance { get; init; } = "";
+
     /// <summary>What follows the name of the deployment in paths: "/pool", or an empty string without a pool.</summary>
     public string Suffix => Pool is null ? "" : $"/{Pool}";
 

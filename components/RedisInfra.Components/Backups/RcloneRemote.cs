@@ -17,6 +17,9 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
 
     private const string Option = "RCLONE_CONFIG_TARGET_";
 
+    /// <summary>No storage, for a deployment without backups.</summary>
+    public static RcloneRemote None { get; } = new(Output.Create(""), Output.Create(""));
+
     /// <summary>The options of the remote. Options without a value are left out.</summary>
     private (string Name, Input<string>? Value)[] Options { get; init; } = [];
 

@@ -3,8 +3,8 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A restore into empty servers, or into named shards and databases, from files of any topology and version. It runs
-/// once: only another folder, backup, or list of files, shards or databases makes it run again.
+/// Fills a new deployment from files of any topology and version. It runs once, and only into empty servers. To bring
+/// back keys that a running deployment has lost, use the command <c>redisinfra restore</c>.
 /// </summary>
 public sealed class RedisRestoreArgs : RedisJobArgs
 {
@@ -27,22 +27,6 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     /// <value>Their paths in the folder; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<string> Files { get; set; } = [];
-
-    /// <summary>
-    /// Restores only these shards, even if they already have keys. No key is overwritten, and nothing is written to
-    /// other shards.
-    /// </summary>
-    /// <value>Their numbers in the current deployment, from 0; all shards unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<int> Shards { get; set; } = [];
-
-    /// <summary>
-    /// Restores only these databases, even if they already have keys. No key is overwritten, and nothing is written to
-    /// other databases.
-    /// </summary>
-    /// <value>Their numbers; all databases unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<int> Databases { get; set; } = [];
 
     /// <summary>
     /// The image of the temporary server that loads the files. Set it if the files are from a newer version or from the

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
@@ -27,16 +26,13 @@ internal sealed class RestoreJob
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared restore.</param>
     /// <param name="source">The servers to fill.</param>
-    /// <param name="ring">The ring of a twemproxy pool; null for other topologies.</param>
-    public RestoreJob(RedisScope scope, RedisRestoreArgs args, BackupSource source, string? ring)
+    public RestoreJob(RedisScope scope, RedisRestoreArgs args, BackupSource source)
     {
         _scope = scope;
         _args = args;
         _source = source;
         _pod = new BackupPod(scope, args, args.From, RoleOf(source.Pool));
-        _settings = CreateSettings(ring);
-        scope.Inventory.AddRestore(_pod.Name);
-        DeclareSource();
+        _settings = CreateSettings();
 
         var spec = Output.Tuple(Spec, Output.All(_pod.Needs))
             .Apply(pair => pair.Item1 with { Needs = pair.Item2, Pvcs = source.Pvcs });
@@ -61,14 +57,14 @@ internal sealed class RestoreJob
         if (source.Server.Restore is not { } args)
             return null;
 
-        var restore = new RestoreJob(scope, args, source, ring: null);
+        var restore = new RestoreJob(scope, args, source);
         scope.LaterChildrenWaitFor(restore.Check);
         return restore;
     }
 
     /// <summary>The last part of the names of a restore's objects.</summary>
     public static string RoleOf(string? pool) =>
-        pool is null ? UnfinishedRestore.Role : $"{pool}-{UnfinishedRestore.Role}";
+        pool is null ? BackupLayout.RestoreRole : $"{pool}-{BackupLayout.RestoreRole}";
 
     /// <summary>The number of databases that clients of a deployment can use.</summary>
     public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config) =>
@@ -99,35 +95,11 @@ internal sealed class RestoreJob
         return int.TryParse(directive.Value, out var number) ? number : null;
     }
 
-    /// <summary>Declares the Secret from which status and retention learn what should be restored.</summary>
-    private void DeclareSource()
+    private Output<BackupSettings> CreateSettings()
     {
-        var request = _settings.Apply(settings => settings.Restore!.Describe(settings.Place));
-        var name = RestoredBackup.SecretOf(_pod.Name);
-        var args = new SecretArgs
-        {
-            Metadata = _scope.Meta(name, _pod.Labels),
-            Type = "Opaque",
-            StringData = { [RestoredBackup.RequestEntry] = request },
-        };
-        if (_args.Backup is { } id and not RestoreRequest.Latest)
-            args.StringData.Add(RestoredBackup.Entry, id);
-        _ = new Secret(name, args, _scope.Child());
-    }
-
-    private Output<BackupSettings> CreateSettings(string? ring)
-    {
-        var folder = _args.From.Folder ?? _scope.Name + _source.Suffix;
-        var request = RestoreSettings.RequestOf(_scope, _source).Apply(known => known with
-        {
-            Backup = _args.Backup,
-            Files = _args.Files,
-            Scope = new() { Shards = _args.Shards, Databases = _args.Databases },
-            HasSaveRules = _source.Server.Persistence.Snapshots,
-            Ring = ring,
-        });
-        return Output.Tuple(_pod.SettingsOf(_source, folder), request)
-            .Apply(pair => pair.Item1 with { Restore = pair.Item2 });
+        var settings = RestoreSettings.Of(_scope, _source, _pod, _args.From.Folder ?? _scope.Name + _source.Suffix);
+        return settings.Apply(
+            known => known with { Restore = known.Restore! with { Backup = _args.Backup, Files = _args.Files } });
     }
 
     private DataImport.Args CreateArgs(Output<RestoreSpec> spec, string command, HostAliasArgs? alias)

@@ -24,8 +24,6 @@ internal static class RestoreRules
             return;
         var field = $"{prefix}Restore";
         Source(field, args, violations);
-        Numbers($"{field}.Shards", args.Shards, violations);
-        Numbers($"{field}.Databases", args.Databases, violations);
         BackupRules.Jobs(field, args, violations);
         BackupRules.Target($"{field}.From", args.From, violations);
         if (args.ServerImage is { } image)
@@ -43,13 +41,6 @@ internal static class RestoreRules
         BackupRules.AddJobNeeds(preflight, $"{prefix}Restore", args, args.From);
         if (args.ServerImage is { } image)
             preflight.AddImage($"{prefix}Restore.ServerImage", image);
-    }
-
-    private static void Numbers(string field, IReadOnlyList<int> numbers, Violations violations)
-    {
-        violations.RequireUnique(field, numbers.Select(number => $"{number}"));
-        foreach (var number in numbers)
-            violations.RequireAtLeast(field, number, min: 0);
     }
 
     private static void Source(string field, RedisRestoreArgs args, Violations violations)

@@ -14,6 +14,14 @@ internal static class RestoreSettings
     /// </summary>
     private static readonly string[] s_leftOut = ["tls-", "min-replicas-", "min-slaves-", "pass", "secret"];
 
+    /// <summary>The settings of a restore from a folder into these servers, without a backup or files.</summary>
+    public static Output<BackupSettings> Of(
+        RedisScope scope, BackupSource source, BackupPod pod, Input<string> folder) =>
+        Output.Tuple(pod.SettingsOf(source, folder), RequestOf(scope, source)).Apply(pair => pair.Item1 with
+        {
+            Restore = pair.Item2 with { HasSaveRules = source.Server.Persistence.Snapshots, Ring = source.RingLines },
+        });
+
     /// <summary>The request of a restore into these servers, without a backup or files.</summary>
     public static Output<RestoreRequest> RequestOf(RedisScope scope, BackupSource source)
     {

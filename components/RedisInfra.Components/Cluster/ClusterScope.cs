@@ -25,7 +25,11 @@ internal sealed class ClusterScope(
             WriteRoute = TakeoverSteps.RouteOf(this, Layout.ServiceName, Labels.Selector(Name)),
         };
 
-    public BackupSource BackupSource => BackupSource.Create(this, BackupTopology.Cluster, Args, Domain.Apply(HostsIn));
+    public BackupSource BackupSource =>
+        BackupSource.Create(this, BackupTopology.Cluster, Args, Domain.Apply(HostsIn)) with
+        {
+            Balance = $"{Args.Balance}",
+        };
 
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Create(Spec.Name, Labels.NodeComponent));

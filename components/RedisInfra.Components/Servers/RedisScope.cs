@@ -31,7 +31,7 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
         set;
     }
 
-    /// <summary>The users of the exporter, of backups and of restores, as far as these are declared.</summary>
+    /// <summary>The users of the exporter and of backups, if these are declared, and the user of restores.</summary>
     public IEnumerable<SystemUser> OptionalUsers
     {
         get
@@ -40,8 +40,7 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
                 yield return SystemUser.Exporter;
             if (HasBackups)
                 yield return SystemUser.Backup;
-            if (RestoreRoles.Count > 0)
-                yield return SystemUser.Restore;
+            yield return SystemUser.Restore;
         }
     }
 
@@ -66,13 +65,11 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
         return NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
     }
 
-    /// <summary>Allows connections from backups and restores to the servers; null without any.</summary>
+    /// <summary>Allows connections from backups and restores to the servers. A pool does that for its shards.</summary>
     public NetworkPolicyIngressRuleArgs? FromJobs()
     {
-        var roles = HasBackups ? [BackupLayout.Role, .. RestoreRoles] : RestoreRoles;
-        if (roles.Count == 0)
-            return null;
-        return NetworkPolicies.Pods(roles.Select(role => Labels.ForJobs(Name, role)), ServerDefaults.Ports);
+        var jobs = RestoreRoles.Prepend(BackupLayout.Role).Select(role => Labels.ForJobs(Name, role));
+        return IsNested ? null : NetworkPolicies.Pods(jobs, ServerDefaults.Ports);
     }
 
     /// <summary>The arguments of a drain or a topology that logs in at the servers as the provider's user.</summary>

@@ -16,7 +16,7 @@ internal sealed class DataImport(string name, DataImport.Args args, CustomResour
         private Args(string kind, Output<object> spec)
             : base(spec) => Kind = kind;
 
-        /// <summary>"restore" or "takeover". It says what type the record has.</summary>
+        /// <summary>"restore", "restoreLock" or "takeover". It says what type the record has.</summary>
         [Input("kind", required: true)]
         public Input<string> Kind { get; }
 

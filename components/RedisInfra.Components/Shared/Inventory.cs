@@ -71,7 +71,7 @@ internal sealed class Inventory
     /// <summary>Adds an object that a resource of our provider creates.</summary>
     public void Add(DeclaredObject declared) => _providerObjects.Add(declared);
 
-    /// <summary>Adds the name of a declared restore.</summary>
+    /// <summary>Adds the name that the record of a restore would have.</summary>
     public void AddRestore(string name) => _restores.Add(name);
 
     /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>

@@ -105,8 +105,7 @@ internal static class ReplicatedShards
         // Shards copy keys to one another when the ring changes. A list of the shards would make the policies of a pool
         // grow with the square of their number, and a new shard would change all of them.
         selectors.Add(new(Labels.OwnSelector()) { [Labels.Ring] = ring.WorkloadName });
-        // The first backup runs before any shard is changed, so the backup pod must be allowed even if no backups are
-        // declared yet.
+        // The command restore uses these labels, too, even if no backups are declared.
         selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
         if (scope.ArgsOf(ring).Restore is not null)
             selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));

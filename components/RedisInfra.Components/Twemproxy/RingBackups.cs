@@ -21,7 +21,7 @@ internal static class RingBackups
         {
             if (scope.ArgsOf(ring).Restore is not { } args)
                 continue;
-            last = new RestoreJob(scope, args, SourceOf(scope, ring), FormatRing(ring));
+            last = new RestoreJob(scope, args, SourceOf(scope, ring));
             restores.Add(ring.Spec.Name, last);
         }
 
@@ -58,6 +58,7 @@ internal static class RingBackups
         {
             Pool = spec.Name,
             Ring = $"{spec.Hash} {spec.Distribution} {spec.HashTag} {string.Join(',', spec.Weights)}",
+            RingLines = FormatRing(ring),
         };
     }
 

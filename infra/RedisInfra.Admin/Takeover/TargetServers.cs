@@ -215,7 +215,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
             .Select(client => Create("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"));
         await master.ExecuteAsync([.. kills], cancellationToken);
 
-        await master.ExecuteAsync(Create("FLUSHALL", "ASYNC"), cancellationToken);
+        await master.ExecuteAsync(Create(FlushFinder.OwnFlush, "ASYNC"), cancellationToken);
         await ReplaceLibrariesAsync(master, [], cancellationToken);
 
         var wait = new Wait($"{master.Name} to free its memory", s_freeTimeout, s_pollInterval, time);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent.Adapters;
@@ -66,8 +67,21 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         }
     }
 
-    private static byte[] Write(AgentReply reply) =>
-        [.. JsonSerializer.SerializeToUtf8Bytes(reply, AgentJson.Default.AgentReply), (byte)'\n'];
+    private LineServer.Answer Write(AgentReply reply) => new(
+        [.. JsonSerializer.SerializeToUtf8Bytes(reply, AgentJson.Default.AgentReply), (byte)'\n'],
+        reply.Body is var (paths, bytes) ? (stream, token) => SendAsync(paths, bytes, stream, token) : null);
+
+    private async Task SendAsync(
+        IReadOnlyList<string> paths, long bytes, Stream destination, CancellationToken cancellationToken)
+    {
+        foreach (var path in paths)
+        {
+            await using var file = pod.Files.OpenRead(path);
+            var length = Math.Min(bytes, file.Length);
+            await StreamCopy.ExactlyAsync(file, destination, length, _ => { }, cancellationToken);
+            bytes -= length;
+        }
+    }
 
     /// <summary>
     /// Compares in constant time, wherever the strings differ. FixedTimeEquals would load the cryptography library into

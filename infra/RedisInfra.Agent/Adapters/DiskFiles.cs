@@ -98,6 +98,8 @@ internal sealed class DiskFiles : IFiles
         copy.Flush(flushToDisk: true);
     }
 
+    public void Link(string source, string destination) => SystemCalls.CreateHardLink(source, destination);
+
     public void Truncate(string path, long length)
     {
         using var file = File.OpenWrite(path);

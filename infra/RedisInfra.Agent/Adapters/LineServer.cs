@@ -14,10 +14,11 @@ namespace RedisInfra.Agent.Adapters;
 /// Creates the answer. Its token is cancelled when the connection is dropped to make room for another.
 /// </param>
 internal sealed class LineServer(
-    int maxBytes, byte[] end, Func<ReadOnlyMemory<byte>, CancellationToken, Task<byte[]>> answer)
+    int maxBytes, byte[] end, Func<ReadOnlyMemory<byte>, CancellationToken, Task<LineServer.Answer>> answer)
 {
     private const int InitialBufferBytes = 512;
     private static readonly TimeSpan s_transferTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_bodyTimeout = TimeSpan.FromHours(12);
 
     /// <summary>
     /// Each proxy of a Sentinel set keeps two connections open. All requests together take at most 8 MiB.
@@ -85,9 +86,19 @@ internal sealed class LineServer(
             closing.CancelAfter(Timeout.InfiniteTimeSpan);
             var reply = await answer(request, closing.Token);
             closing.CancelAfter(s_transferTimeout);
-            await socket.SendAsync(reply, closing.Token);
+            await socket.SendAsync(reply.Bytes, closing.Token);
+            if (reply.WriteBody is { } writeBody)
+            {
+                // The client asks for the body with one byte, so that it isn't read together with the answer.
+                await using var stream = new NetworkStream(socket);
+                await stream.ReadExactlyAsync(new byte[1], closing.Token);
+                closing.CancelAfter(s_bodyTimeout);
+                await writeBody(stream, closing.Token);
+                // A tunnel may drop the bytes that it still has when this side closes, so the client closes first.
+                await socket.ReceiveAsync(new byte[1], closing.Token);
+            }
         }
-        catch (Exception exception) when (exception is SocketException or OperationCanceledException)
+        catch (Exception exception) when (exception is SocketException or IOException or OperationCanceledException)
         {
             // The client is gone, too slow, or one of too many.
         }
@@ -110,4 +121,8 @@ internal sealed class LineServer(
             oldest.Closing.Cancel();
         }
     }
+
+    /// <param name="Bytes">The answer.</param>
+    /// <param name="WriteBody">Writes what follows the answer, and doesn't fit into memory; null for nothing.</param>
+    public sealed record Answer(byte[] Bytes, Func<Stream, CancellationToken, Task>? WriteBody = null);
 }

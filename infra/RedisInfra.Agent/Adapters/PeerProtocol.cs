@@ -42,19 +42,19 @@ internal static partial class PeerProtocol
     {
         return new LineServer(MaxQuestionBytes, s_endOfLine, AnswerAsync).ListenAsync(address, PodLayout.PeerPort);
 
-        async Task<byte[]> AnswerAsync(ReadOnlyMemory<byte> line, CancellationToken cancellationToken)
+        async Task<LineServer.Answer> AnswerAsync(ReadOnlyMemory<byte> line, CancellationToken cancellationToken)
         {
             try
             {
                 var password = readPassword();
                 if (Decode(line.Span, password) is not { } question)
-                    return [];
-                return Encode(new(question.Nonce, await answer(question.Message)), password);
+                    return new([]);
+                return new(Encode(new(question.Nonce, await answer(question.Message)), password));
             }
             catch (Exception exception) when (Supervisor.IsExpected(exception))
             {
                 // A server or a volume that can't be read must never look empty, so there is no answer at all.
-                return [];
+                return new([]);
             }
         }
     }

@@ -17,14 +17,13 @@ internal sealed class Probes(Pod pod, Supervisor supervisor)
     public Task ListenAsync() => new LineServer(MaxRequestBytes, "\r\n\r\n"u8.ToArray(), AnswerAsync)
         .ListenAsync(pod.Address, PodLayout.ProbePort);
 
-    private async Task<byte[]> AnswerAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
+    private async Task<LineServer.Answer> AnswerAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
     {
         var path = Encoding.ASCII.GetString(request.Span).Split(' ', 3) is ["GET", var given, _] ? given : "";
-        if (path.Split('?')[0] == PodLayout.MetricsPath)
-            return new HttpReply(HttpStatusCode.OK, await supervisor.GetMetricsAsync() + pod.Events.Metrics()).Encode();
-
-        var reply = await (supervisor.RespondAsync(path, cancellationToken) ?? RespondAsync(path, cancellationToken));
-        return reply.Encode();
+        var reply = path.Split('?')[0] == PodLayout.MetricsPath
+            ? new HttpReply(HttpStatusCode.OK, await supervisor.GetMetricsAsync() + pod.Events.Metrics())
+            : await (supervisor.RespondAsync(path, cancellationToken) ?? RespondAsync(path, cancellationToken));
+        return new(reply.Encode());
     }
 
     private async Task<HttpReply> RespondAsync(string path, CancellationToken cancellationToken) => path switch

@@ -20,6 +20,13 @@ internal static class SystemCalls
             ThrowUnless(ErrorNumbers.FileExists, path);
     }
 
+    /// <summary>Creates a hard link, unless the destination exists.</summary>
+    public static void CreateHardLink(string source, string destination)
+    {
+        if (link(source, destination) != 0)
+            ThrowUnless(ErrorNumbers.FileExists, source);
+    }
+
     /// <summary>Opens a named pipe for writing; returns null if no process reads the pipe.</summary>
     public static SafeFileHandle? OpenPipe(string path)
     {
@@ -46,6 +53,9 @@ internal static class SystemCalls
 
     [DllImport("libc", SetLastError = true)]
     private static extern int mkfifo(string path, int mode);
+
+    [DllImport("libc", SetLastError = true)]
+    private static extern int link(string source, string destination);
 
     [DllImport("libc", SetLastError = true)]
     private static extern int open(string path, int flags);

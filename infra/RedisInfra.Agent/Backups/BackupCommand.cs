@@ -18,17 +18,23 @@ internal static class BackupCommand
     /// <summary>The pod of the Job. Its commands aren't simulated, so they use the real pod.</summary>
     public static Pod JobPod => CurrentPod.Instance;
 
-    /// <returns>The exit code. The last line of the log says what was done, or why not.</returns>
-    public static async Task<int> RunAsync(Func<BackupSettings, BackupStore, Task> work)
+    /// <summary>Runs work that uses the backup storage.</summary>
+    /// <inheritdoc cref="RunAsync(Func{BackupSettings, Task})" path="/returns"/>
+    public static Task<int> RunAsync(Func<BackupSettings, BackupStore, Task> work) => RunAsync(async settings =>
     {
-        var settings = BackupJson.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings))!;
+        var key = JobKey.Read(settings);
+        settings = settings with { KeyFingerprint = key?.Signer.Fingerprint };
+        using var rclone = new Rclone(settings.Place);
+        await rclone.CheckCertificateAsync(settings);
+        await work(settings, new BackupStore(settings, rclone, key));
+    });
+
+    /// <returns>The exit code. The last line of the log says what was done, or why not.</returns>
+    public static async Task<int> RunAsync(Func<BackupSettings, Task> work)
+    {
         try
         {
-            var key = JobKey.Read(settings);
-            settings = settings with { KeyFingerprint = key?.Signer.Fingerprint };
-            using var rclone = new Rclone(settings.Place);
-            await rclone.CheckCertificateAsync(settings);
-            await work(settings, new BackupStore(settings, rclone, key));
+            await work(BackupJson.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings))!);
             return 0;
         }
         catch (DiagnosticException failure)

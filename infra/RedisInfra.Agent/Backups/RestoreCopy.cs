@@ -55,7 +55,7 @@ internal sealed class RestoreCopy(
     {
         var percent = 100 * ++_copiedKeys / Math.Max(1, _totalKeys);
         if (percent != _reportedPercent)
-            JobPod.Log.Write("copy", $"restoring {Amounts.Count(_totalKeys, "key")}: {percent} %");
+            JobPod.Log.Write("copy", $"restoring {Amounts.Count(_copiedKeys)} of {Amounts.Count(_totalKeys, "key")}");
         _reportedPercent = percent;
     }
 }

@@ -27,8 +27,9 @@ internal sealed class RestoreRun(
     /// <summary>The interval doubles with each attempt. Waiting for unreachable masters isn't an attempt.</summary>
     private static readonly TimeSpan s_firstRetryInterval = TimeSpan.FromSeconds(1);
 
-    private readonly string _origin =
-        $"{settings.Place}: {source.Files.Backup?.Id ?? string.Join(", ", settings.Restore!.Files)}";
+    private readonly string _origin = settings.Restore!.Flushed is [_, ..] flushed
+        ? $"the AOF of {Amounts.List(flushed.Select(file => file.Name))}"
+        : $"{settings.Place}: {source.Files.Backup?.Id ?? string.Join(", ", settings.Restore.Files)}";
 
     private readonly RestoreLibraries _libraries = new(settings);
 
@@ -53,8 +54,6 @@ internal sealed class RestoreRun(
         var planner = new RestorePlanner(settings);
         await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
         var faults = await CheckAsync(settings, files, server);
-        if (settings.Restore!.Occupied is { } occupied)
-            faults.AddRange(OccupiedServers.Compare(settings, occupied, files.All));
         if (faults.Count > 0)
             throw new DiagnosticException(faults);
 
@@ -62,7 +61,7 @@ internal sealed class RestoreRun(
         var plan = files.Backup is { } backup
             ? planner.Plan(backup, files.Stored, modules)
             : planner.Plan([.. files.All.Select(file => file.Bytes)]);
-        plan = settings.Restore.Scope.Narrow(plan, settings, files.Backup?.Manifest);
+        plan = settings.Restore!.Scope.Narrow(plan, settings, files.Backup?.Manifest);
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(plan));
     }
 
@@ -77,14 +76,21 @@ internal sealed class RestoreRun(
         return faults;
     }
 
-    public static async Task RunAsync(BackupSettings settings, BackupStore store)
+    /// <summary>Restores files of the backup storage.</summary>
+    public static Task RunAsync(BackupSettings settings, BackupStore store) =>
+        RunAsync(settings, async server => new(await RestoreFiles.FindAsync(settings, store), server, store));
+
+    /// <summary>Restores the AOFs from before a flush.</summary>
+    public static Task UndoFlushAsync(BackupSettings settings) =>
+        RunAsync(settings, async server => new(await FlushedFiles.PrepareAsync(settings, server), server, store: null));
+
+    private static async Task RunAsync(BackupSettings settings, Func<TemporaryServer, Task<RestoreSource>> openSource)
     {
         RestoreRun? run = null;
         try
         {
-            var files = await RestoreFiles.FindAsync(settings, store);
             await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
-            using var source = new RestoreSource(files, server, store);
+            using var source = await openSource(server);
             run = new RestoreRun(
                 settings, source, BackupConnection.OptionsForRestore, target => target.UntilHeadroomAsync());
             JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
@@ -171,7 +177,7 @@ internal sealed class RestoreRun(
     private async Task<RestoreSurvey> BeginAsync(RestoreTarget target, RestoreJournal journal)
     {
         var masters = target.Masters.ConvertAll(master => master.Reading);
-        if (_survey is null && OccupiedServers.Check(settings, masters, Marker, source.Files.All) is [_, ..] refusal)
+        if (_survey is null && RestoreVerdict.RefuseKeys(settings, masters, Marker) is { } refusal)
             throw new DiagnosticException(refusal);
 
         // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.

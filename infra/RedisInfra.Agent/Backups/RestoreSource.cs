@@ -13,7 +13,8 @@ namespace RedisInfra.Agent.Backups;
 /// The files of a restore, as a source of keys. The agent reads the keys from the files. The temporary server checks
 /// each file, and supplies the keys that are rebuilt, and all keys of a file that the agent can't read.
 /// </summary>
-internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporary, BackupStore store) : IDisposable
+/// <param name="store">Where the files are; null if they are on the scratch volume already.</param>
+internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporary, BackupStore? store) : IDisposable
 {
     private const int PartBytes = 256 << 10;
     private const int BufferBytes = 64 << 10;
@@ -50,6 +51,9 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
     /// <summary>Downloads files in the background, one after another, so that the first can be checked early.</summary>
     public void StartDownloads(IEnumerable<int> indexes)
     {
+        if (store is null)
+            return;
+
         var pending = indexes.Except(_downloads.Keys).ToList();
         store.RequireRoom(pending.Sum(index => files.All[index].Bytes));
         foreach (var index in pending)

@@ -155,9 +155,9 @@ internal static class RetentionRun
         }
     }
 
-    /// <summary>This is read just before a deletion, because a restore may have been declared during the Job.</summary>
+    /// <summary>This is read just before a deletion, because a restore may have begun during the Job.</summary>
     private static List<string> ReadRestored() =>
-        [.. RestoredBackup.Paths.Select(path => JobPod.Files.Read(JobPod.PathOf(path))).OfType<string>()];
+        JobPod.Files.Read(JobPod.PathOf(RestoreSecret.BackupPath)) is [_, ..] id ? [id] : [];
 
     private static async Task<(List<string> Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
         BackupStore store, List<string> ids, string logPrefix)

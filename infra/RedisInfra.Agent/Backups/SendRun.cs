@@ -1,9 +1,6 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
-using RedisInfra.Contract.Pods;
 using static RedisInfra.Agent.Backups.BackupCommand;
 
 namespace RedisInfra.Agent.Backups;
@@ -11,11 +8,6 @@ namespace RedisInfra.Agent.Backups;
 /// <summary>The Job's side of a <see cref="BackupTransfer"/>. It needs room for one file at a time.</summary>
 internal static class SendRun
 {
-    /// <summary>
-    /// If the command that started the Job was killed and never connects, the Job ends after this time.
-    /// </summary>
-    private static readonly TimeSpan s_connectTimeout = TimeSpan.FromMinutes(2);
-
     /// <param name="digest">The digest of the secret that only the command which started this Job knows.</param>
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupStore store, string digest, string? id)
@@ -24,7 +16,7 @@ internal static class SendRun
         store.RequireRoom(backup.Manifest!.Files.Max(file => file.Bytes));
         try
         {
-            await using var tunnel = await AcceptAsync(digest);
+            await using var tunnel = await JobTunnel.AcceptAsync(digest, "downloading");
             await tunnel.WriteAsync(Encoding.UTF8.GetBytes($"{BackupJson.Line(backup)}\n"));
             foreach (var file in backup.Manifest.Files)
                 await SendAsync(store, backup, file, tunnel);
@@ -38,20 +30,6 @@ internal static class SendRun
 
         JobPod.Log.Write(
             LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}", drop is null ? null : [drop]);
-    }
-
-    private static async Task<Stream> AcceptAsync(string digest)
-    {
-        using var deadline = new CancellationTokenSource(s_connectTimeout);
-        using var listener = new TcpListener(JobPod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
-        listener.Start();
-        JobPod.Log.Write(LogLine.Listen, "downloading");
-        var tunnel = new NetworkStream(await listener.AcceptSocketAsync(deadline.Token), ownsSocket: true);
-        var secret = new byte[BackupTransfer.TokenBytes];
-        await tunnel.ReadExactlyAsync(secret, deadline.Token);
-        if (BackupTransfer.Digest(secret) != digest)
-            throw new IOException("somebody else has connected to the Job, and got nothing");
-        return tunnel;
     }
 
     private static async Task SendAsync(BackupStore store, StoredBackup backup, BackupFile file, Stream tunnel)

@@ -51,6 +51,23 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         }
     }
 
+    /// <summary>Replaces an AOF on the scratch volume with an RDB file of the data that it leads to.</summary>
+    /// <returns>How many of its commands have failed. The load succeeds even then.</returns>
+    public async Task<long> ConvertAofAsync(string path)
+    {
+        const string Errors = "total_error_replies";
+        var folder = Scratch("appendonlydir");
+        File.Move(path, $"{folder}/flushed.aof");
+        await File.WriteAllTextAsync($"{folder}/appendonly.aof.manifest", "file flushed.aof seq 1 type b\n");
+
+        var errorsBefore = (await Keys.InfoAsync("stats", default)).Number(Errors);
+        await Keys.ExecuteAsync(RespCommand.Create("DEBUG", "LOADAOF"), default);
+        Directory.Delete(folder, recursive: true);
+        await Keys.ExecuteAsync(RespCommand.Create("SAVE"), default);
+        File.Move(JobPod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}"), path);
+        return (await Keys.InfoAsync("stats", default)).Number(Errors) - errorsBefore;
+    }
+
     public ValueTask DisposeAsync() => connection.DisposeAsync();
 
     private static async Task<RespConnection> OpenAsync()

@@ -30,7 +30,7 @@ public static class AgentErrors
         "RI7022",
         Text: "Two files have different code for one library of functions, or the servers can't load a library.",
         Cause: "All masters need the same functions.",
-        Remedy: "Load the version that you want on all masters with FUNCTION LOAD, and run up again. The restore keeps "
+        Remedy: "Load the version that you want on all masters with FUNCTION LOAD, and try again. The restore keeps "
             + "that version.");
 
     public static readonly DiagnosticDescriptor FileDoesNotLoad = new(
@@ -56,7 +56,7 @@ public static class AgentErrors
     public static readonly DiagnosticDescriptor BackupProtected = new(
         "RI7044",
         Text: "A backup isn't deleted, because it is held, is the newest usable or tested backup, belongs to another "
-            + "deployment, is used by the declared restore, or may still be being stored.",
+            + "deployment, is used by an unfinished restore, or may still be being stored.",
         Cause: "",
         Remedy: "Choose another backup, or see docs/how-to/backups.md#delete-a-backup.");
 
@@ -71,7 +71,7 @@ public static class AgentErrors
         "RI7046",
         Text: "Backups are declared for a folder that already has backups with keys from a deployment of this name.",
         Cause: "New servers only get these keys from a restore.",
-        Remedy: "If you need the keys, and haven't declared restore, see docs/how-to/restore.md.",
+        Remedy: "If you need the keys, and no restore is running, see docs/how-to/restore.md.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ForeignBackupsNotDeleted = new(
@@ -86,7 +86,7 @@ public static class AgentErrors
         "RI7070",
         Text: "A key of a restore is too large for a limit of its server.",
         Cause: "Arrays, the keys of modules, and single elements of other keys can't be sent in pieces.",
-        Remedy: "Raise the setting that the message names, and run up again. You can lower it after the restore.");
+        Remedy: "Raise the setting that the message names, run up, and try again. You can lower it after the restore.");
 
     public static readonly DiagnosticDescriptor BackupDoesNotFit = new(
         "RI7076",

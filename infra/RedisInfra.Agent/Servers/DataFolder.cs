@@ -23,13 +23,16 @@ internal sealed class DataFolder(Pod pod)
 
     public string AofFolder => $"{_path}/appendonlydir";
 
+    public string AofManifest => $"{AofFolder}/appendonly.aof.manifest";
+
+    /// <summary>The size of the snapshot and the AOF, including the files that the server is writing.</summary>
+    public long Bytes => ListAll().Sum(file => file.Length);
+
     /// <summary>The names, sizes and times of all files, so the string changes whenever a file changes.</summary>
     public string Fingerprint =>
         string.Join('\n', ListAll().Select(file => $"{file.Name} {file.Length} {file.Modified.Ticks}").Order());
 
     private string DeletedAofFolder => $"{AofFolder}.deleted";
-
-    private string AofManifest => $"{AofFolder}/appendonly.aof.manifest";
 
     /// <summary>
     /// A file that exists while the first AOF is written. Until that AOF is complete, the snapshot has all data.

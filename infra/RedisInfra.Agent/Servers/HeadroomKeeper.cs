@@ -1,21 +1,17 @@
 using RedisInfra.Agent.Backups.Planning;
-using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
-using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Servers;
 
 /// <summary>
-/// Gives a server the <see cref="RestoreHeadroom"/> while it has the marker of a declared restore. The restore's Job
+/// Gives a server the <see cref="RestoreHeadroom"/> while it has the marker of a restore. The restore's Job
 /// doesn't do that itself: its user would need CONFIG SET, which can also change passwords, and a Job that is killed
 /// couldn't lower maxmemory again.
 /// </summary>
 internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
 {
     private const string Setting = "maxmemory";
-
-    private bool IsRestoreDeclared =>
-        files.Access.Users.Contains($"user {BackupLayout.RestoreUser} reset on ", StringComparison.Ordinal);
 
     /// <summary>Raises or lowers maxmemory if that is due. A value that was changed by hand is left alone.</summary>
     public async Task AdjustAsync()
@@ -27,15 +23,15 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
         var declared = files.MaxMemory;
         var usual = $"{declared}";
         var raised = $"{RestoreHeadroom.Raise(declared)}";
-        if (declared == 0 || (!IsRestoreDeclared && expected != raised))
+        var isRestoring = declared > 0 && await server.HasRestoreMarkerAsync();
+        if (declared == 0 || (!isRestoring && expected != raised))
             return;
 
         var current = (await server.GetSettingsAsync(Setting)).GetValueOrDefault(Setting);
         if (current != usual && current != raised)
             return;
 
-        // The marker alone isn't enough, because an application can write it.
-        if (IsRestoreDeclared && await HasMarkerAsync())
+        if (isRestoring)
         {
             Expect(raised);
             await SetAsync(raised, "a restore fills the server");
@@ -63,12 +59,10 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
         }
     }
 
-    private async Task<bool> HasMarkerAsync()
+    /// <summary>The errors of a replica, and of a server without the marker, mean that nothing is to be done.</summary>
+    public async Task<AgentReply> DeleteMarkerAsync()
     {
-        var replies = await server.SendManyAsync([ServerMarker.Restore.Read]);
-        // A busy server must not lose its headroom.
-        if (replies[0].IsError)
-            throw new RedisErrorException("FUNCTION LIST", replies[0].Text);
-        return ServerMarker.TextOf(replies[0]) != "";
+        await server.SendManyAsync([ServerMarker.Restore.Delete]);
+        return AgentReply.Done;
     }
 }

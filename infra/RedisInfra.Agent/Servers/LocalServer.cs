@@ -61,6 +61,16 @@ internal sealed class LocalServer(ServerFiles files)
            select NodeId.Parse(link.Field("node").Text),
     ];
 
+    /// <summary>Whether a restore has begun to fill the server, and hasn't finished.</summary>
+    public async Task<bool> HasRestoreMarkerAsync()
+    {
+        var replies = await SendManyAsync([ServerMarker.Restore.Read]);
+        // A busy server must not seem to have no marker.
+        if (replies[0].IsError)
+            throw new RedisErrorException("FUNCTION LIST", replies[0].Text);
+        return ServerMarker.TextOf(replies[0]) != "";
+    }
+
     public async Task<ServerSetup> ReadSetupAsync()
     {
         var users = (await SendAsync("ACL", "LIST")).Items.Select(user => user.Text);

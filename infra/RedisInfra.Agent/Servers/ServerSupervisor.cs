@@ -21,6 +21,7 @@ internal class ServerSupervisor : RedisSupervisor
 
     private readonly ServerPlanner _planner;
     private readonly HeadroomKeeper _headroom;
+    private readonly FlushKeeper _flushes;
     private readonly MemoryGuard? _guard;
     private State _state;
 
@@ -28,6 +29,7 @@ internal class ServerSupervisor : RedisSupervisor
     {
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
+        _flushes = new FlushKeeper(Files, Server);
         if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off } memory)
             _guard = new MemoryGuard(Files, memory, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
@@ -66,7 +68,8 @@ internal class ServerSupervisor : RedisSupervisor
 
     public override async Task RunAsync()
     {
-        Task[] loops = _guard is null ? [base.RunAsync()] : [Pod.RunInBackground(_guard.RunAsync), base.RunAsync()];
+        Task[] guard = _guard is null ? [] : [Pod.RunInBackground(_guard.RunAsync)];
+        Task[] loops = [.. guard, base.RunAsync(), Pod.RunInBackground(_flushes.RunAsync)];
         var closer = new StuckClientCloser(Pod, Server).RunAsync();
 
         // Only the closer may end without a failure.
@@ -76,7 +79,13 @@ internal class ServerSupervisor : RedisSupervisor
 
     public override async Task<AgentReply> AnswerAsync(AgentCall call)
     {
-        var reply = await base.AnswerAsync(call);
+        var reply = call switch
+        {
+            AgentCall.SendFlushed send => _flushes.Send(send.Bytes),
+            AgentCall.ForgetFlush => await _flushes.ForgetAsync(),
+            AgentCall.AbandonRestore => await _headroom.DeleteMarkerAsync(),
+            _ => await base.AnswerAsync(call),
+        };
         return reply.Server is { } report && _guard is { OwesRewrite: true }
             ? reply with { Server = report with { OwesRewrite = true } }
             : reply;
@@ -97,7 +106,7 @@ internal class ServerSupervisor : RedisSupervisor
 
     protected override async Task<HealthReport> CheckHealthAsync()
     {
-        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report };
+        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report, Flush = _flushes.Flush };
         // A server whose writers are only slowed doesn't refuse writes.
         var waitsForItsTurn = report is { WriteError: HealthReport.NoAnswerToWrite, MemoryGuard.IsSlowing: true };
         return waitsForItsTurn ? report with { WriteError = null } : report;

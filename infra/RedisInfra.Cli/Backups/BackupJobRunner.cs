@@ -6,9 +6,7 @@ using RedisInfra.Cli.Status;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Errors;
-using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -69,7 +67,11 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         // alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
-        var result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
+        var result = await JobProgress.ShowAsync(console, hasBar: !parsed.GetValue(Json), progress =>
+        {
+            download?.Progress = progress.ReportShare;
+            return job.RunAsync(client, command, progress.Report, cancellationToken);
+        });
         if (!AffectsHolds(command, result))
             return result;
         return result with { Reason = await record.CheckHoldsAsync(client, result.Reason, cancellationToken) };
@@ -117,28 +119,4 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(SharedErrors.KeysDropped)),
         _ => false,
     };
-
-    /// <summary>A log gets no progress, but it says why the Job's pod doesn't start.</summary>
-    private static void ReportReason(string progress)
-    {
-        if (progress.StartsWith(NotReadyReason.ProgressPrefix, StringComparison.Ordinal))
-            Terminal.Report(progress);
-    }
-
-    private async Task<LogLine> RunWithProgressAsync(
-        ParseResult parsed, KubeClient client, BackupJob job, string[] command, BackupDownload? download,
-        CancellationToken cancellationToken)
-    {
-        if (parsed.GetValue(Json) || !console.Profile.Capabilities.Interactive)
-            return await job.RunAsync(client, command, ReportReason, cancellationToken);
-        return await console.Progress().AutoClear(true)
-            .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
-            .StartAsync(bars =>
-            {
-                var bar = bars.AddTask("starting a Job", maxValue: 1).IsIndeterminate();
-                download?.Progress = share => bar.IsIndeterminate(false).Value(share);
-                return job.RunAsync(
-                    client, command, text => bar.Description(Markup.Escape(text)), cancellationToken);
-            });
-    }
 }

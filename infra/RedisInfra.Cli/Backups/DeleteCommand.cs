@@ -21,7 +21,7 @@ internal static class DeleteCommand
         };
         var force = new Option<bool>("--force")
         {
-            Description = "Also delete a backup that is held, is the newest one, is used by the declared restore, or "
+            Description = "Also delete a backup that is held, is the newest one, is used by an unfinished restore, or "
                 + "belongs to another deployment.",
         };
         Command delete = new("delete", "Delete a backup from the target.")

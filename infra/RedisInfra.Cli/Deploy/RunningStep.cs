@@ -13,20 +13,19 @@ internal sealed partial record RunningStep(string Urn, string Op, long StartedAt
 
     public string Title => $"{PlannedStep.SignOf(Op)} {PlannedStep.TitleOf(Urn)}";
 
+    public double? Fraction => FractionIn(Progress);
+
     /// <summary>The finished part from 0 to 1, if the message counts something. Pulumi only carries strings.</summary>
-    public double? Fraction
+    public static double? FractionIn(string progress)
     {
-        get
-        {
-            if (Counter().Match(Progress) is not { Success: true } counter)
-                return null;
+        if (Counter().Match(progress) is not { Success: true } counter)
+            return null;
 
-            // "restart 3 of 8" counts the restart that is still running.
-            var done = Number("count") - (counter.Groups["restart"].Success ? 1 : 0);
-            return Math.Clamp(done / Math.Max(1, Number("total")), 0, 1);
+        // "restart 3 of 8" counts the restart that is still running.
+        var done = Number("count") - (counter.Groups["restart"].Success ? 1 : 0);
+        return Math.Clamp(done / Math.Max(1, Number("total")), 0, 1);
 
-            double Number(string name) => double.Parse(counter.Groups[name].Value, CultureInfo.InvariantCulture);
-        }
+        double Number(string name) => double.Parse(counter.Groups[name].Value, CultureInfo.InvariantCulture);
     }
 
     [GeneratedRegex("""

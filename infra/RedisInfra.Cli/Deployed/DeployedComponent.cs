@@ -78,6 +78,8 @@ internal sealed class DeployedComponent
 
     public IEnumerable<DeployedBackups> Backups => _resources.Select(DeployedBackups.From).OfType<DeployedBackups>();
 
+    public IEnumerable<DeployedRestore> Restores => _resources.Select(DeployedRestore.From).OfType<DeployedRestore>();
+
     private IEnumerable<StateResource> Topologies => _resources.Where(resource => resource.Type == TopologyType);
 
     public static IReadOnlyList<DeployedComponent> AllIn(IReadOnlyCollection<StateResource> resources)

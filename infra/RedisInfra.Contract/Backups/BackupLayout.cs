@@ -33,6 +33,9 @@ public static class BackupLayout
     /// <summary>The agent's command that restores. Its temporary server must be able to load the files.</summary>
     public const string RestoreCommand = "restore";
 
+    /// <summary>The agent's command that restores <see cref="RestoreRequest.Flushed"/>.</summary>
+    public const string UndoFlushCommand = "restore-flushed";
+
     /// <summary>The agent's command that fails while a backup is held.</summary>
     public const string HoldCommand = "check-holds";
 
@@ -59,6 +62,9 @@ public static class BackupLayout
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
 
+    /// <summary>The last part of the names of a restore's Job and its record.</summary>
+    public const string RestoreRole = "restore";
+
     /// <summary>The container of rclone.</summary>
     public const string Rclone = "rclone";
 
@@ -76,6 +82,9 @@ public static class BackupLayout
 
     /// <summary>The annotation of a CronJob with the seconds after which a success is overdue.</summary>
     public const string OverdueAfter = "redisinfra.io/overdue-after";
+
+    /// <summary>The annotation of a CronJob with the time of a backup from before it existed, or "".</summary>
+    public const string FirstBackup = "redisinfra.io/first-backup";
 
     /// <summary>The agent's environment variable with the <see cref="BackupSettings"/>.</summary>
     public const string Settings = "BACKUP_SETTINGS";

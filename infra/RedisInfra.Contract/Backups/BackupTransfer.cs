@@ -8,7 +8,8 @@ namespace RedisInfra.Contract.Backups;
 /// <summary>
 /// How a Job sends a backup to the command line. The command line sends a random token. The Job answers with a line of
 /// JSON, which is a <see cref="StoredBackup"/>, and then with the decrypted files in the order of the manifest. The Job
-/// ends when it gets one more byte.
+/// ends when it gets one more byte. The files of <see cref="RestoreRequest.Flushed"/> go the other way after the token,
+/// and the Job confirms them with one byte.
 /// </summary>
 public static class BackupTransfer
 {

@@ -6,6 +6,10 @@ namespace RedisInfra.Contract.Backups;
 /// <param name="ServerMemory">The bytes of memory that the temporary server needs; an estimate for plain files.</param>
 public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemory)
 {
+    /// <summary>Slower than in docs/explanation/benchmarks.md, which has no network, replicas or AOF.</summary>
+    private const double KeysPerSecond = 75_000;
+    private const double BytesPerSecond = 20 << 20;
+
     /// <summary>The id of the backup; null for plain files.</summary>
     public string? Id { get; init; }
 
@@ -23,4 +27,7 @@ public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemor
 
     /// <summary>What the user should know first. Each is a sentence.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    public static TimeSpan EstimateTime(long keys, long bytes) =>
+        TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));
 }

@@ -19,16 +19,17 @@ public sealed record RestoreRequest
     /// <summary>The paths of plain RDB files in the folder; empty for a <see cref="Backup"/>.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
+    /// <summary>The AOFs up to a flush, each named after the pod that has it; empty for other restores.</summary>
+    public IReadOnlyList<BackupFile> Flushed { get; init; } = [];
+
+    /// <summary>The <see cref="BackupTransfer.Digest"/> of the token that must come before those AOFs.</summary>
+    public string TokenDigest { get; init; } = "";
+
     /// <summary>The shards and databases to fill.</summary>
     public RestoreScope Scope { get; init; } = new();
 
     /// <summary>As <see cref="RestorePlan.Run"/>.</summary>
     public string Run { get; init; } = "";
-
-    /// <summary>
-    /// For the plan, which can't reach the servers: the shards, if they have keys that stop the restore; else null.
-    /// </summary>
-    public IReadOnlyList<ShardKeys>? Occupied { get; init; }
 
     /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
     public long MaxMemory { get; init; }
@@ -65,7 +66,7 @@ public sealed record RestoreRequest
     /// <summary>Identifies the restore. A change of any other setting doesn't run the restore again.</summary>
     /// <param name="place">The folder of the backups in messages.</param>
     public string Describe(string place) =>
-        $"{Backup ?? string.Join(", ", Files.Order(StringComparer.Ordinal))} in {place} {Scope.Describe()}".TrimEnd();
+        $"{Backup ?? string.Join(", ", Files.Order(StringComparer.Ordinal))} in {place}";
 
     /// <summary>The directives in <see cref="Config"/> that decide how values are stored in memory.</summary>
     public IEnumerable<KeyValuePair<string, string>> Encodings() =>

@@ -5,9 +5,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Contract.Backups;
 
 /// <summary>
-/// The shards and databases that a restore fills. If the user names any, the restore is partial: it adds keys beside
-/// the keys that are there, and sends no write to other shards or databases. Otherwise it fills a deployment that has
-/// no keys.
+/// The shards and databases that a restore fills. The command <c>restore</c> names them, and its restore is partial:
+/// it adds keys beside the keys that are there, and sends no write to other shards or databases. The setting
+/// <c>restore</c> names none, and fills a deployment that has no keys.
 /// </summary>
 public sealed record RestoreScope
 {
@@ -32,9 +32,9 @@ public sealed record RestoreScope
     public IEnumerable<Diagnostic> Check(BackupSettings settings)
     {
         var shards = settings.CountShards();
-        foreach (var shard in Shards.Where(shard => shard >= shards))
+        foreach (var shard in Shards.Where(shard => shard < 0 || shard >= shards))
             yield return Unknown("shard", shard, shards);
-        foreach (var database in Databases.Where(database => database >= settings.Restore!.Databases))
+        foreach (var database in Databases.Where(database => database < 0 || database >= settings.Restore!.Databases))
             yield return Unknown("database", database, settings.Restore!.Databases);
 
         Diagnostic Unknown(string noun, int number, int count) => SharedErrors.NoSuchShard.At(
@@ -55,17 +55,18 @@ public sealed record RestoreScope
         {
             throw new DiagnosticException(SharedErrors.NoSuchShard.At(
                 settings.Deployment, $"Backup {plan.Id} has no keys in {Describe()}.",
-                remedy: "Correct restore.databases, or choose a backup from before the loss."));
+                remedy: "Correct the databases, or choose a backup from before the loss."));
         }
 
         var deletedKeys = $"No existing key is overwritten, but keys that clients have deleted from {Describe()} since "
             + "the backup come back.";
         var warnings = plan.Warnings.Prepend(deletedKeys).ToList();
-        if (Shards.Count > 0 && manifest is not null && manifest.Files.Count != settings.CountShards())
+        var leavesShardsOut = Shards.Count > 0 && Shards.Count < settings.CountShards();
+        if (leavesShardsOut && manifest is not null && manifest.Files.Count != settings.CountShards())
         {
             warnings.Add($"The backup has {Amounts.Count(manifest.Files.Count, "shard")}, and the deployment has "
-                + $"{settings.CountShards()}. If slots or the ring have changed since the loss, or change in this "
-                + "update, other shards lack keys too, and restore.shards must also name them.");
+                + $"{settings.CountShards()}. If slots or the ring have changed since the loss, other shards lack "
+                + "keys too, and must be restored as well.");
         }
 
         return plan with { Summary = $"the keys of {Describe()} from {plan.Summary}", Warnings = warnings };

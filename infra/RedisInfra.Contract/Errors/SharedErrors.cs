@@ -67,22 +67,22 @@ public static class SharedErrors
         "RI7025",
         Text: "A restore has stopped before it finished.",
         Cause: "",
-        Remedy: "Correct the cause. Running up again for the whole deployment continues the restore.");
+        Remedy: "Correct the cause. Running the same command again continues the restore.");
 
     public static readonly DiagnosticDescriptor ServersHaveKeys = new(
         "RI7030",
         Text: "The servers for a restore already have keys.",
-        Cause: "A restore only adds keys to such servers if it names the shards or databases to fill.",
-        Remedy: "To go on with the keys that the servers have, remove restore. To add the keys that they have lost, "
-            + "set restore.shards or restore.databases: see docs/how-to/restore.md#somebody-ran-flushall.");
+        Cause: "The setting restore only fills a deployment that has no keys.",
+        Remedy: "Remove restore to go on with the keys that the servers have. To add keys that they have lost, run "
+            + "redisinfra restore NAME afterwards.");
 
     public static readonly DiagnosticDescriptor RestoreUnfinished = new(
         "RI7033",
-        Text: "A restore hasn't finished, so keys may be missing. Once it has begun to write, no backup is taken. "
-            + "If restore was just removed, this is a warning.",
+        Text: "A restore hasn't finished, so keys may be missing. Until it has, no backup is taken, and up moves no "
+            + "keys.",
         Cause: "",
-        Remedy: "Running up with the same restore continues it. To give the restore up, and to back up the keys that "
-            + "are there, remove restore and run up.");
+        Remedy: "Run redisinfra restore NAME to continue it, or up if the setting restore has started it. To give it "
+            + "up, run redisinfra restore NAME --abandon.");
 
     public static readonly DiagnosticDescriptor KeysDropped = new(
         "RI7040",
@@ -103,25 +103,24 @@ public static class SharedErrors
         Cause: "No backup is taken, because your saved copy of the key might not decrypt it.",
         Remedy: "Put the previous key back. If the change is intended, see docs/how-to/backups.md#rotate-the-key.");
 
-    public static readonly DiagnosticDescriptor KeysLookLost = new(
+    public static readonly DiagnosticDescriptor Flushed = new(
         "RI7060",
-        Text: "A restore was refused because the servers have keys, but some shards or databases have far fewer keys "
-            + "than the backup.",
+        Text: "A server or a database was flushed within the last day. In status, this is only a note.",
         Cause: "",
-        Remedy: "To fill only these, add the lines from the message to restore, and run up again.");
+        Remedy: "If that was an accident, run redisinfra restore NAME, which lists what can bring the keys back.");
 
     public static readonly DiagnosticDescriptor NothingRestored = new(
         "RI7061",
         Text: "This run of the restore has written no key.",
         Cause: "",
-        Remedy: "Correct the cause and run up again, or remove restore.");
+        Remedy: "Correct the cause, and run the same command again.");
 
     public static readonly DiagnosticDescriptor NoSuchShard = new(
         "RI7062",
         Text: "A restore names a shard or a database that the deployment doesn't have, or databases that have no keys "
             + "in the backup.",
         Cause: "",
-        Remedy: "Correct restore.shards or restore.databases. Both are numbered from 0.");
+        Remedy: "Correct the shards or the databases. Both are numbered from 0.");
 
     public static readonly DiagnosticDescriptor RetentionFailing = new(
         "RI7092",

@@ -7,6 +7,7 @@ public static class EventNames
     public const string Switchover = "switchover";
     public const string FailedSwitchover = "failed-switchover";
     public const string LostWrites = "lost-writes";
+    public const string Flush = "flush";
     public const string Role = "role";
     public const string PodStart = "pod-start";
     public const string PodStop = "pod-stop";

@@ -22,7 +22,7 @@ public static class CronJobs
 
         // The CronJob only notices the success of a Job a moment later.
         var lastSuccess = ownJobs.Select(job => job.Status?.CompletionTime)
-            .Append(cronJob.Status?.LastSuccessfulTime).Max();
+            .Append(cronJob.Status?.LastSuccessfulTime).Append(FirstBackupOf(cronJob)).Max();
         var failed = ownJobs.Where(HasFailed).MaxBy(job => job.Status?.StartTime);
         var lastFailure = failed?.Status?.StartTime;
 
@@ -38,6 +38,9 @@ public static class CronJobs
             Holds = ownPods.Select(pod => TerminationMessageOf(pod)?.Holds).MaxBy(report => report?.Time),
         };
     }
+
+    private static DateTime? FirstBackupOf(V1CronJob cronJob) =>
+        DateTimeOffset.TryParse(cronJob.GetAnnotation(BackupLayout.FirstBackup), out var at) ? at.UtcDateTime : null;
 
     /// <summary>The agent's termination message, or else what Kubernetes says about the Job.</summary>
     private static string ReasonOf(V1Job job, IEnumerable<V1Pod> pods)

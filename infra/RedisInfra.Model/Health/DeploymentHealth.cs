@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Rollout;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
@@ -29,9 +28,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
         var restores = observation.UnfinishedRestores.Select(
             restore => new Finding(HealthLevel.Failing, RestoreSecret.Unfinished(restore.Name, restore.Summary)));
-        var waiting = observation.WaitingRestores.Select(
-            restore => new Finding(HealthLevel.AtRisk, UnfinishedRestore.Unconfirmed(restore)));
-        List<Finding> findings = [.. waiting, .. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
+        List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
         if (!observation.Knows(Kinds.Pod))
             return Combine(findings);
         if (declaration.IsStopped)
@@ -100,6 +97,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. new ExclusivityRules(declaration, observation, roster).Check(),
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
+            .. workingPods.Select(pod => FlushNotes.For(declaration, pod)).OfType<Finding>(),
             .. ServerRules.FindDisconnectedProxies(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),

@@ -8,7 +8,6 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
@@ -33,6 +32,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     private const string Untouched = "No pod was restarted, and no key was moved";
 
     private const string FingerprintOutput = "requiredFingerprint";
+    private const string FirstBackupOutput = "firstBackup";
 
     /// <summary>How long a backup waits for broken servers, whose repair waits for the backup.</summary>
     private static readonly TimeSpan s_repairDelay = TimeSpan.FromSeconds(15);
@@ -51,6 +51,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     protected override async Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
+        if (!change.IsNew)
+            KeepFirstBackup(change);
         await JobSizeReview.ShowAsync(log, change);
         await environment.TryAsync(
             Timeouts.Preview,
@@ -81,11 +83,11 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         cancellationToken = linked.Token;
         var inputs = change.Inputs;
-        Action<string> report = text => log.Progress(change.Urn, text);
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await JobSizeReview.ShowAsync(log, change);
         await JobSizeReview.WarnOfLoweredLimitAsync(log, client, change, cancellationToken);
         await DeleteStuckJobsAsync(client, change, cancellationToken);
+        KeepFirstBackup(change);
 
         var key = await ReadKeyAsync(client, change, cancellationToken);
         if (key.Refusal(inputs.Settings.Place) is { } refusal)
@@ -98,7 +100,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 throw new DiagnosticException(missing);
             var check = inputs.Job.With(settings with { RequiredFingerprint = key.Required });
             var remedy = $"{Untouched}. Correct the cause, and run up again.";
-            var result = await RunAsync(check, BackupLayout.CheckCommand, remedy);
+            var result = await RunJobAsync(
+                client, change.Urn, check, BackupLayout.CheckCommand, remedy, cancellationToken);
             // A deployment that already had backups knows that its folder has some.
             await ReportAsync(change.Urn, result, withFindings: change.IsNew);
         }
@@ -106,46 +109,58 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
             await ReleasePvcAsync(client, inputs.Job, cancellationToken);
         if (await PlanAsync(client, change, settings, cancellationToken) is { } backup)
-        {
-            var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
-                + "backups.beforeChanges to false to go on without one.";
-            try
-            {
-                var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
-                await ReportAsync(change.Urn, result, withFindings: true);
-            }
-            catch (DiagnosticException failure) when (failure.Has(SharedErrors.RestoreUnfinished))
-            {
-                var finding = UnfinishedRestore.BeforeChange(settings.Deployment, backup.Why, backup.MovesKeys);
-                if (finding.Severity == Severity.Error)
-                    throw new DiagnosticException(finding);
-                await log.WarnAsync(change.Urn, finding.ToString());
-            }
-            catch (DiagnosticException failure)
-                when (backup.MayBeRepair && failure.Has(SharedErrors.NoConsistentSnapshot))
-            {
-                if (backup.RefusalWithout is { } needsConsent)
-                    throw new DiagnosticException(needsConsent);
-                await log.WarnAsync(change.Urn, "broken servers couldn't be backed up, so their repair goes ahead");
-            }
-        }
+            await BackUpAsync(client, change, backup, cancellationToken);
 
         change.Outputs[FingerprintOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
         // The IdentityGuard sets the identity afterwards.
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
+    }
 
-        async Task<LogLine> RunAsync(BackupJob job, string command, string remedy)
+    private async Task BackUpAsync(
+        IKubeClient client, Change<DeclaredBackups> change, NeededBackup backup, CancellationToken cancellationToken)
+    {
+        var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
+            + "backups.beforeChanges to false to go on without one.";
+        try
         {
-            try
-            {
-                return await client.RunAsync(job, command, report, cancellationToken);
-            }
-            catch (DiagnosticException failure)
-            {
-                throw job.AddAdvice(failure, remedy);
-            }
+            var result = await RunJobAsync(
+                client, change.Urn, backup.Job, BackupLayout.RunCommand, remedy, cancellationToken);
+            await ReportAsync(change.Urn, result, withFindings: true);
+            // Kubernetes only remembers the Jobs of a CronJob, so status learns of this one from an annotation.
+            if (backup.Job.Owner is null)
+                change.Outputs[FirstBackupOutput] = new($"{environment.Time.GetUtcNow() + client.ClockOffset:O}");
+        }
+        catch (DiagnosticException failure) when (failure.Has(SharedErrors.RestoreUnfinished))
+        {
+            // The lock of restores doesn't refuse a move that an earlier update has already tried.
+            if (backup.MovesKeys)
+                throw;
+            await log.WarnAsync(change.Urn, "The update goes on without a backup, because a restore is unfinished");
+        }
+        catch (DiagnosticException failure)
+            when (backup.MayBeRepair && failure.Has(SharedErrors.NoConsistentSnapshot))
+        {
+            if (backup.RefusalWithout is { } needsConsent)
+                throw new DiagnosticException(needsConsent);
+            await log.WarnAsync(change.Urn, "broken servers couldn't be backed up, so their repair goes ahead");
         }
     }
+
+    private async Task<LogLine> RunJobAsync(
+        IKubeClient client, Urn urn, BackupJob job, string command, string remedy, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await client.RunAsync(job, command, text => log.Progress(urn, text), cancellationToken);
+        }
+        catch (DiagnosticException failure)
+        {
+            throw job.AddAdvice(failure, remedy);
+        }
+    }
+
+    private static void KeepFirstBackup(Change<DeclaredBackups> change) => change.Outputs[FirstBackupOutput] =
+        change.OldOutputs.Text(FirstBackupOutput) is { } time ? new(time) : PropertyValue.Null;
 
     private async Task ReportAsync(Urn urn, LogLine result, bool withFindings)
     {

@@ -19,17 +19,14 @@ internal static class JobSizeReview
     public static void RefuseSmallLimits(RestoreInputs inputs, RestoreRecord record)
     {
         var errors = FindingsOf(inputs, record.Plan).Where(finding => finding.Severity == Severity.Error).ToList();
-        if (errors.Count > 0 && record.NeedsJob())
+        if (errors.Count > 0)
             throw new DiagnosticException(errors);
     }
 
     /// <summary>Reviews the Job of a restore that isn't finished.</summary>
     public static async Task ReviewAsync(EngineLog log, Urn urn, RestoreInputs inputs, RestoreRecord record)
     {
-        if (!record.NeedsJob())
-            return;
-
-        var job = inputs.RestoreJobFor(record.Plan);
+        var job = inputs.JobFor(record);
         await log.InfoAsync(urn, $"its Job {Describe(job.ReadSettings()!.Size!, MemoryOf(job))}");
         foreach (var warning in FindingsOf(inputs, record.Plan))
             await log.WarnAsync(urn, $"{warning}");

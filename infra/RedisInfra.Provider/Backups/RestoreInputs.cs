@@ -2,68 +2,109 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Backups;
 
-/// <summary>A declared restore, and the Kubernetes objects that its DataImportCheck and its DataImport share.</summary>
-internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
+/// <summary>The Job and the record of a restore, whether a stack file or <c>redisinfra restore</c> starts it.</summary>
+/// <param name="Job">The declared Job.</param>
+internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubernetes, BackupJob Job)
 {
     public string Id => $"{Kubernetes.Namespace}/{Spec.Name}";
 
-    public RestoreSpec Spec => inputs.Spec;
-
-    public KubernetesSettings Kubernetes => inputs.Kubernetes;
-
-    /// <summary>The Job that this resource declares.</summary>
-    public BackupJob Job { get; } =
-        new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(DataImport.Args.Job)));
-
     public BackupSettings Settings => Spec.Settings;
 
-    /// <summary>Identifies the restore: see <see cref="RestoreRequest.Describe"/>.</summary>
+    /// <summary>Identifies a declared restore: see <see cref="RestoreRequest.Describe"/>.</summary>
     public string Request => Settings.Restore!.Describe(Settings.Place);
 
     public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
     public KubeObjectRef RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
-    /// <summary>The Job, pinned to the backup that the plan has chosen instead of the latest backup.</summary>
-    public BackupJob JobFor(RestorePlan plan) =>
-        Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id, Run = plan.Run } });
-
-    /// <summary>The Job that restores, with the time, the disk space and the memory that the plan needs.</summary>
-    public BackupJob RestoreJobFor(RestorePlan plan)
+    public static RestoreInputs From(Inputs<RestoreSpec> inputs)
     {
-        var job = JobFor(plan);
+        var job = inputs.Require<JsonNode>(nameof(DataImport.Args.Job));
+        return new(inputs.Spec, inputs.Kubernetes, new(inputs.Kubernetes.Namespace, inputs.Spec.Name, job));
+    }
+
+    /// <summary>The Job that restores, with the backup, the time, the disk space and the memory of its plan.</summary>
+    public BackupJob JobFor(RestoreRecord record)
+    {
+        var plan = record.Plan;
+        var chosen = record.Choice?.AddTo(Settings) ?? Settings;
+        var settings = chosen with
+        {
+            Restore = chosen.Restore! with { Backup = plan.Id, Run = plan.Run },
+            Size = Spec.Limits.ForRestore(plan),
+        };
         var memory = Spec.ServerMemory ?? JobSize.RoundedQuantityOf(plan.ServerMemory);
-        return job.With(job.ReadSettings()! with { Size = Spec.Limits.ForRestore(plan) })
-            .WithServer(Spec.ServerImage, memory);
+        return Job.With(settings).WithServer(Spec.ServerImage, memory) with { IsKept = true };
     }
 
-    /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
-    public async Task<RestoreRecord?> ReadRecordAsync(
-        IKubeClient client, CancellationToken cancellationToken) =>
-        RestoreRecord.From(await client.GetAsync(RecordRef, cancellationToken));
-
-    public Task WriteAsync(IKubeClient client, RestoreRecord record, CancellationToken cancellationToken)
+    /// <summary>The record of the unfinished restore, whoever has started it; null if there is none.</summary>
+    public async Task<RestoreRecord?> ReadRecordAsync(IKubeClient client, CancellationToken cancellationToken)
     {
-        var neededBackup = record.Stage == RestoreStage.Finished ? null : record.Plan.Id;
-        var data = ObjectFacts.SecretData(
-            KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
-            KeyValuePair.Create(RestoredBackup.Entry, neededBackup ?? ""),
-            KeyValuePair.Create(RestoreSecret.UnfinishedEntry, record.Unfinished() ?? ""));
-        return client.WriteAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), Kubernetes, cancellationToken);
+        var secret = await client.GetAsync(RecordRef, cancellationToken);
+        return BackupJson.Read<RestoreRecord>(secret.SecretText(RestoreRecord.Entry) ?? "");
     }
 
-    /// <summary>Both the DataImportCheck and the DataImport need an update until the restore is finished.</summary>
+    /// <summary>Whether the declared restore needs an update of its DataImportCheck and its DataImport.</summary>
     public async Task<bool> IsUnfinishedAsync(ProviderEnvironment environment, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
-        var record = await ReadRecordAsync(client, cancellationToken);
-        return record is not { Stage: RestoreStage.Finished } || record.Request != Request;
+        return (await ReadRecordAsync(client, cancellationToken))?.Request == Request;
+    }
+
+    public Task WriteAsync(IKubeClient client, RestoreRecord record, CancellationToken cancellationToken)
+    {
+        var data = ObjectFacts.SecretData(
+            KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
+            KeyValuePair.Create(RestoreSecret.BackupEntry, record.Plan.Id ?? ""),
+            KeyValuePair.Create(RestoreSecret.UnfinishedEntry, record.Plan.Summary));
+        return client.WriteAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), Kubernetes, cancellationToken);
+    }
+
+    /// <summary>
+    /// Records that the restore has begun, lets its Job run, and deletes the record. The Job outlives a process that is
+    /// killed, and the next run waits for that Job.
+    /// </summary>
+    /// <returns>The summary of the Job.</returns>
+    /// <exception cref="DiagnosticException">The Job has failed.</exception>
+    public async Task<string> RunAsync(
+        IKubeClient client, RestoreRecord record, Func<BackupJob, Task<LogLine>> runJob,
+        CancellationToken cancellationToken)
+    {
+        // The success of an earlier restore's Job must not be mistaken for the success of this restore.
+        if (!record.HasBegun)
+            await client.DeleteAsync(JobRef, cancellationToken);
+        await WriteAsync(client, record with { HasBegun = true }, cancellationToken);
+        try
+        {
+            var result = await runJob(JobFor(record));
+            await client.DeleteAsync(RecordRef, cancellationToken);
+            await client.DeleteAsync(JobRef, cancellationToken);
+            return result.Reason;
+        }
+        catch (DiagnosticException failure) when (!record.HasBegun && failure.Has(SharedErrors.NothingRestored))
+        {
+            // A declared restore is still due. A command that has changed nothing must not block the backups.
+            if (record.Choice is null)
+                await WriteAsync(client, record, cancellationToken);
+            else
+                await AbandonAsync(client, cancellationToken);
+            throw;
+        }
+    }
+
+    /// <summary>Stops the Job, and deletes the record. The keys that were restored so far stay.</summary>
+    public async Task AbandonAsync(IKubeClient client, CancellationToken cancellationToken)
+    {
+        await client.DeleteAsync(JobRef, cancellationToken);
+        await client.DeleteAsync(RecordRef, cancellationToken);
     }
 }

@@ -77,8 +77,8 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
     {
         if (why.Findings.Any(finding => finding.Is(SharedErrors.RestoreUnfinished)))
         {
-            return $"To back up the keys that are there, declare {backup.Name} without restore and run up, which gives "
-                + "the restore up. Then delete it.";
+            return "To back up the keys that are there, give the restore up first: "
+                + $"redisinfra restore {backup.Name.Replace('/', '-')} --abandon.";
         }
 
         if (why.Findings.Any(finding => finding.Is(StopErrors.Stopped)))

@@ -78,7 +78,6 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
             Backups = [.. Backups(declaration)],
             UnfinishedRestores = [.. UnfinishedRestores(restores)],
-            WaitingRestores = [.. restores.Where(name => observation.Knows(Kinds.Secret, name) && IsWaiting(name))],
             BackupKeys = [.. declaration.OfKind(Kinds.CronJob).Select(KeyOf).OfType<ObservedBackupKey>().Distinct()],
         };
 
@@ -154,17 +153,6 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
             if (record.SecretText(RestoreSecret.UnfinishedEntry) is [_, ..] summary)
                 yield return (name, summary);
         }
-    }
-
-    /// <summary>After a failed check, there is no record, or only the record of an earlier restore.</summary>
-    private bool IsWaiting(string restore)
-    {
-        var record = RestoreRecord.From(_found.GetValueOrDefault((Kinds.Secret, restore)));
-        if (record is not { Stage: RestoreStage.Finished })
-            return record?.Unfinished() is null;
-
-        var source = _found.GetValueOrDefault((Kinds.Secret, RestoredBackup.SecretOf(restore)));
-        return source.SecretText(RestoredBackup.RequestEntry) is { } declared && declared != record.Request;
     }
 
     public string WhyMissing(string kind, string name) =>

@@ -11,13 +11,9 @@ public static class AofFormat
     /// <param name="loadsTruncated">Whether the server itself cuts off an incomplete last command.</param>
     public static FileCheck Check(string manifest, Func<string, Stream?> open, bool loadsTruncated)
     {
-        var lines = manifest.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')
-            .Select(line => line.Split(' ')).ToList();
-        if (lines.Count == 0 || !lines.All(words => words is ["file", _, "seq", _, "type", "b" or "i" or "h", ..]))
+        if (PartsIn(manifest) is not { } parts)
             return new FileCheck("the manifest of the append-only file can't be read");
 
-        // The type "h" is history, which isn't loaded.
-        var parts = lines.Where(words => words[5] != "h").Select(words => words[1]).ToList();
         foreach (var name in parts)
         {
             using var file = open(name);
@@ -51,6 +47,18 @@ public static class AofFormat
         return FileCheck.Intact;
     }
 
+    /// <summary>The names of the parts that a server loads, in that order; null if the manifest is damaged.</summary>
+    public static List<string>? PartsIn(string manifest)
+    {
+        var lines = manifest.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')
+            .Select(line => line.Split(' ')).ToList();
+        if (lines.Count == 0 || !lines.All(words => words is ["file", _, "seq", _, "type", "b" or "i" or "h", ..]))
+            return null;
+
+        // The type "h" is history, which isn't loaded.
+        return [.. lines.Where(words => words[5] != "h").Select(words => words[1])];
+    }
+
     /// <summary>The end of the zeros at this position; null unless a whole command follows them.</summary>
     private static long? FindEndOfGap(Stream file, long start)
     {
@@ -68,22 +76,30 @@ public static class AofFormat
         return file.Position = end;
     }
 
+    /// <summary>Reads from the current position.</summary>
+    /// <param name="visit">Gets each short command, and the position at which it or its transaction begins.</param>
     /// <returns>
     /// The length up to the last whole command or transaction, and whether reading stopped at the end of the file, and
     /// not at invalid bytes.
     /// </returns>
-    private static (long Length, bool IsTruncated) ReadCommands(Stream file)
+    internal static (long Length, bool IsTruncated) ReadCommands(Stream file, Action<string, long>? visit = null)
     {
-        var length = 0L;
+        var length = file.Position;
         var isInTransaction = false;
         try
         {
             for (var first = file.ReadByte(); first >= 0; first = file.ReadByte())
             {
                 if (first == '#')
+                {
                     SkipLine(file);
-                else
-                    isInTransaction = ReadCommand(file, first) ?? isInTransaction;
+                }
+                else if (ReadShortCommand(file, first) is { } command)
+                {
+                    visit?.Invoke(command, length);
+                    isInTransaction = Is(command, "multi") || (isInTransaction && !Is(command, "exec"));
+                }
+
                 if (!isInTransaction)
                     length = file.Position;
             }
@@ -94,23 +110,33 @@ public static class AofFormat
         {
             return (length, exception is EndOfStreamException);
         }
+
+        static bool Is(string command, string name) => command.Equals(name, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <returns>True for MULTI, false for EXEC, and null for others.</returns>
-    private static bool? ReadCommand(Stream file, int first)
+    /// <returns>
+    /// The words with a space between them, if the command is no longer than "FLUSHALL ASYNC"; otherwise null.
+    /// </returns>
+    private static string? ReadShortCommand(Stream file, int first)
     {
-        Span<byte> name = stackalloc byte[5];
-        var nameLength = 0;
+        const int MaxWords = 2;
+        const int MaxWordBytes = 8;
+        Span<byte> text = stackalloc byte[MaxWords * (MaxWordBytes + 1)];
+        var length = 0;
         var words = ReadNumber(file, first, '*');
         if (words == 0)
             throw new FormatException();
+
+        var isShort = words <= MaxWords;
         for (var word = 0; word < words; word++)
         {
             var bytes = ReadNumber(file, Next(file), '$');
-            if (words == 1 && bytes <= name.Length)
+            isShort &= bytes <= MaxWordBytes;
+            if (isShort)
             {
-                nameLength = (int)bytes;
-                file.ReadExactly(name[..nameLength]);
+                file.ReadExactly(text.Slice(length, (int)bytes));
+                length += (int)bytes;
+                text[length++] = (byte)' ';
             }
             else
             {
@@ -121,11 +147,7 @@ public static class AofFormat
                 throw new FormatException();
         }
 
-        if (Ascii.EqualsIgnoreCase(name[..nameLength], "multi"u8))
-            return true;
-        if (Ascii.EqualsIgnoreCase(name[..nameLength], "exec"u8))
-            return false;
-        return null;
+        return isShort ? Encoding.ASCII.GetString(text[..(length - 1)]) : null;
     }
 
     /// <summary>Reads a line such as "*3" or "$12", whose first byte was already read.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Kubernetes.Tests.Placement;
 using Kubernetes.Tests.Storage;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using static Kubernetes.Tests.Harness.SmallDeployment;
 
@@ -33,20 +34,21 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         await Project.LoseDiskAsync("orders-1-0");
         await Project.WaitUntilReadyAsync("orders-1-0");
 
-        Project.Set("orders.restore", $"{{ from: {Bucket.Target}, {Encrypted}, backup: {id} }}");
-        (await Project.RunAsync("preview")).Failed("RI7030", "shards: [1]");
-        Project.Set("orders.restore.shards", "[1]");
-        (await Project.UpAsync()).Succeeded();
-        await AssertKeysAsync(s_early, "saved");
+        (await Project.RunAsync("restore", "orders", "--before-flush", "--yes")).Refused("RI7060", $"--backup {id}");
+        (await Project.RunAsync("restore", "orders")).Refused("1 backup", $"from backup {id}", "--yes");
+        await using (var killed = Project.Start("restore", "orders", "--shards", "1", "--yes"))
+            await UntilRestoreJobAsync(Project, killed);
 
-        // Retention reads the same mounted id as this command.
-        (await Project.RunAsync("backup delete", "--backup", id, "--yes")).Failed("RI7044", "declared restore");
-
-        // This is what an interrupted restore leaves in its record.
-        await PatchAsync("secret/orders-restore", """{ "stringData": { "unfinished": "backup one" } }""");
         (await Project.RunAsync("status")).ExitedWith(1, "RI7033 orders-restore");
         (await Project.RunAsync("backup run")).Failed("RI7033");
-        await PatchAsync("secret/orders-restore", """{ "data": { "unfinished": null } }""");
+        (await Project.RunAsync("backup delete", "--backup", id, "--yes")).Failed("RI7044", "restore");
+        Project.Set("orders.shards", "5");
+        (await Project.RunAsync("preview")).Failed("RI7033", "would move keys");
+        Project.Set("orders.shards", "4");
+
+        (await Project.RunAsync("restore", "orders", "--yes")).Succeeded().Says("continues");
+        await AssertKeysAsync(s_early, "saved");
+        (await Project.RunAsync("status")).Succeeded();
     }
 
     [Step]
@@ -54,24 +56,25 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
     {
         const string Pod = "orders-2-0";
         var id = Bucket.Ids[^1];
-        var uid = await Project.UidAsync(Pod);
         await WriteKeysAsync(s_late, "in no backup");
         await Project.RedisAsync(Pod, "FLUSHALL");
+        await Project.RedisAsync(Pod, "BGREWRITEAOF");
         await WriteKeysAsync(s_late[..20], "newer");
-        var page = new Runbook(Project, Page, "Somebody ran FLUSHALL") { Variables = { ["POD"] = Pod, ["ID"] = id } };
+        (await Project.RunAsync("backup run")).Succeeded().Says("RI7040", id);
+        await Project.KubectlAsync("delete", "pod", Pod);
+        await Project.WaitUntilReadyAsync(Pod);
+        var page = new Runbook(Project, Page, "Somebody ran FLUSHALL");
 
-        (await page.RunAsync("redisinfra status")).Says(Pod);
-        await TurnAofIntoRdbAsync(page);
-        File.Copy($"{Project.Folder}/{Pod}.rdb", $"{Bucket.Folder}/{Pod}.rdb");
-        (await page.RunAsync("redisinfra backup run")).Succeeded().Says("RI7040", id);
-        (await page.RunAsync("redisinfra backup list")).Succeeded().Says(id, "held");
-        Project.Set("orders.restore", $"{{ from: {Bucket.Target}, files: [{Pod}.rdb], shards: [2] }}");
-        (await page.RunAsync("redisinfra up")).Succeeded().Says("restores the keys of shard 2 from 1 RDB file");
+        (await page.RunAsync("redisinfra status")).Says($"RI7060 {Pod}", "redisinfra restore orders --before-flush");
+        (await Project.RunAsync("events")).Says("was flushed");
+        (await page.RunAsync("redisinfra restore")).Succeeded().Says("before the flush of shard 2");
 
+        page.AssertAllCommandsRan();
         await AssertKeysAsync(s_early, "saved");
         await AssertKeysAsync(s_late[..20], "newer");
         await AssertKeysAsync(s_late[20..], "in no backup");
-        (await Project.RunAsync("status")).ExitedWith(3, "RI7040 orders-backup", id);
+        var status = (await Project.RunAsync("status")).ExitedWith(3, "RI7040 orders-backup", id);
+        Assert.DoesNotContain("RI7060", status.Output);
 
         // Without the pods and their reports, the failed Job of the check still tells.
         await Project.KubectlAsync("delete", "pods", "--field-selector=status.phase!=Running");
@@ -79,16 +82,11 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
 
         // New CronJobs have no Jobs that could tell, so up runs the check.
         await Project.KubectlAsync("delete", "cronjob", "--all", "--cascade=foreground");
-        Project.Set("orders.restore", null);
-        (await page.RunAsync("redisinfra up")).Succeeded().Says("RI7040", id);
-        (await page.RunAsync("redisinfra backup run")).Succeeded().Says("has 120 keys in");
-        (await page.RunAsync("redisinfra backup release")).Succeeded().Says($"released {id}");
-        (await page.RunAsync("redisinfra status")).Succeeded().Says("s3://backups/orders", " ago");
-
-        page.AssertAllCommandsRan();
-        Assert.Equal(uid, await Project.UidAsync(Pod));
+        (await Project.RunAsync("up", "--yes", "--refresh")).Succeeded().Says("RI7040", id);
+        (await Project.RunAsync("backup run")).Succeeded().Says("has 120 keys in");
+        (await Project.RunAsync("backup release", "--backup", id, "--yes")).Succeeded().Says($"released {id}");
+        (await Project.RunAsync("status")).Succeeded().Says("s3://backups/orders", " ago");
         Assert.DoesNotContain((await Project.ObjectsAsync()).Keys, name => name.Contains("orders-restore"));
-        Assert.DoesNotContain("redisinfra-restore", await Project.RedisAsync(Pod, "ACL USERS"));
     }
 
     [Step]
@@ -134,6 +132,9 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         await Project.RedisAsync("running-0", "MSET a 1 b 2");
         var uid = await Project.UidAsync("running-0");
         (await Project.RunAsync("backup run")).Refused("RI6031", "cache-alpha", "cache-beta");
+        await Project.RedisAsync("running-0", "FLUSHDB");
+        await Poll.UntilAsync(HasNotedFlushAsync, Poll.Healing, () => "a note of the flush");
+        (await Project.RunAsync("restore", "running", "--before-flush", "--yes")).Succeeded().Says("restored 2 keys");
         // The pod of this Job holds on to the PVC of the first export.
         (await Project.RunAsync("backup run", "moving")).Succeeded();
 
@@ -153,7 +154,11 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         Assert.True(OnlyBackupIn("second/moving").Time > OnlyBackupIn("first/moving").Time);
         up.Says("has 2 keys in");
         Assert.Equal(uid, await Project.UidAsync("running-0"));
+        var schedule = await Project.GetAsync("CronJob", "running-backup", "batch/v1");
+        Assert.NotEqual("", (string?)schedule!["metadata"]!["annotations"]![BackupLayout.FirstBackup]);
         await Poll.UntilAsync(HasScheduledBackupAsync, Poll.Healing, () => "a backup on the schedule");
+
+        async Task<bool> HasNotedFlushAsync() => (await Project.RunAsync("status")).Output.Contains("RI7060");
 
         async Task<bool> HasScheduledBackupAsync()
         {
@@ -184,10 +189,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
             backups: { to: {{Bucket.Target}}, {{Encrypted}}, {{s_never}} }
             """);
         await using (var killed = other.Start("up", "--yes", "--skip-preview"))
-        {
-            await Poll.UntilAsync(async () => killed.HasExited || await HasJobAsync(), Poll.Healing, () => killed.Text);
-            Assert.False(killed.HasExited, killed.Text);
-        }
+            await UntilRestoreJobAsync(other, killed);
 
         Assert.Null(await other.GetAsync("Service", "orders-sentinel"));
         (await page.RunAsync("redisinfra up")).Succeeded().Says("continues");
@@ -195,16 +197,9 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         var values = await other.RedisAsync("orders-1", $"MGET {string.Join(' ', s_early)}");
         Assert.Equal(s_early.Select(_ => "saved"), values.Split('\n'));
         Assert.InRange(int.Parse(await other.RedisAsync("orders-1", "TTL last")), 7000, 9000);
-        Assert.False(await HasJobAsync());
+        Assert.False(await HasRestoreJobAsync(other));
         (await page.RunAsync("redisinfra status")).Succeeded();
         page.AssertAllCommandsRan();
-
-        // This is what a failed check leaves. It doesn't stop backups.
-        await other.KubectlAsync("patch", "secret/orders-restore", "-p", """{ "data": { "record": null } }""");
-        (await other.RunAsync("status")).ExitedWith(3, "RI7033 orders-restore");
-        (await other.RunAsync("backup run")).Succeeded();
-
-        async Task<bool> HasJobAsync() => await other.GetAsync("Job", "orders-restore", "batch/v1") is not null;
     }
 
     protected override async Task DeployAsync()
@@ -239,16 +234,14 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         return page;
     }
 
-    private static async Task TurnAofIntoRdbAsync(Runbook page)
+    private static async Task<bool> HasRestoreJobAsync(CliProject project) =>
+        await project.GetAsync("Job", "orders-restore", "batch/v1") is not null;
+
+    private static async Task UntilRestoreJobAsync(CliProject project, CliRun run)
     {
-        (await page.RunAsync("kubectl exec")).Succeeded().Says("OK");
-        (await page.RunAsync("kubectl exec")).Succeeded();
-        page.Variables["OFFSET"] = (await page.RunAsync("LC_ALL=C grep")).Succeeded().Output.Split(':')[0].Trim();
-        foreach (var command in new[] { "kubectl run", "kubectl wait", "head", "kubectl exec aof -- redis-server" })
-            (await page.RunAsync(command)).Succeeded();
-        (await page.RepeatAsync("kubectl exec aof -- redis-cli", refused: 1)).Says("OK");
-        (await page.RunAsync("kubectl exec aof -- cat")).Succeeded();
-        (await page.RunAsync("kubectl delete")).Succeeded();
+        await Poll.UntilAsync(
+            async () => run.HasExited || await HasRestoreJobAsync(project), Poll.Healing, () => run.Text);
+        Assert.False(run.HasExited, run.Text);
     }
 
     /// <summary>The pool alpha restores a downloaded backup of the cluster from the export of its backups.</summary>

@@ -18,7 +18,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     public const string Deployment = "orders";
 
     /// <summary>The number of resources of the stack that <see cref="Write"/> declares.</summary>
-    public const string Resources = "34";
+    public const string Resources = "37";
 
     /// <summary>Ends a command that hangs. A large stack on a busy machine may also wait for new images.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);

@@ -45,19 +45,6 @@ internal sealed partial class Runbook
     /// <summary>Runs the next command of the page, which must begin with this text.</summary>
     public Task<CliResult> RunAsync(string beginning) => RunInShellAsync(TakeNext(beginning));
 
-    /// <summary>Does the same for a command that the page says to repeat while it is refused.</summary>
-    /// <param name="beginning">The beginning of the command.</param>
-    /// <param name="refused">The exit code of a refusal.</param>
-    public async Task<CliResult> RepeatAsync(string beginning, int refused = 2)
-    {
-        var command = TakeNext(beginning);
-        var result = new CliResult(refused, "");
-        await Poll.UntilAsync(
-            async () => (result = await RunInShellAsync(command)).Exit != refused, TimeSpan.FromMinutes(1),
-            () => result.Output);
-        return result;
-    }
-
     public void AssertAllCommandsRan() =>
         Assert.True(_commands.Count == 0, $"no test runs these commands of {_page}: {string.Join("; ", _commands)}");
 

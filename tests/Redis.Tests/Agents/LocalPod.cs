@@ -73,6 +73,8 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             : [SystemUser.Admin, SystemUser.Replica, SystemUser.Sentinel, SystemUser.Proxy, SystemUser.Exporter];
         if (Kind is ServerKind.Member or ServerKind.Cluster)
             settings = $"{ReplicaLink.PingSetting} {ReplicaLink.DefaultPingSeconds}\n{settings}";
+        if (Kind != ServerKind.Sentinel)
+            own = [.. own, SystemUser.Restore];
         var revision = AccessFiles.Write(
             $"{access}/{folder}", AccessFiles.Default(Password) + users, own, Kind == ServerKind.Sentinel, settings);
         foreach (var (name, text) in others.Prepend(("tls.crt", "")).Prepend(("external", "")))

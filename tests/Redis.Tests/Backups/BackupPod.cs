@@ -19,9 +19,13 @@ internal sealed class BackupPod : IAsyncDisposable
     private readonly List<Process> _containers = [];
 
     public BackupPod(BackedUpServers servers, CancellationToken token)
+        : this(servers.Topology, servers.Declared, servers.Version, token) => Mount(servers.TlsFiles);
+
+    public BackupPod(
+        BackupTopology topology, IReadOnlyList<BackupServer> servers, string version, CancellationToken token)
     {
-        (_pod, _token) = (new(servers.Version == NewerServers.System ? null : servers.Version), token);
-        Settings = new("shop/orders", servers.Topology, servers.Declared, "redis:8", Folder, new(Last: 100))
+        (_pod, _token) = (new(version == NewerServers.System ? null : version), token);
+        Settings = new("shop/orders", topology, servers, "redis:8", Folder, new(Last: 100))
         {
             Timeout = TimeSpan.FromSeconds(30),
         };
@@ -31,7 +35,7 @@ internal sealed class BackupPod : IAsyncDisposable
         PrecompiledAgent.LinkInto(_pod.PathOf(PodLayout.AgentFolder));
         foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch, "/dev" })
             Directory.CreateDirectory(_pod.PathOf(folder));
-        Mount(servers);
+        Mount(tlsFiles: []);
     }
 
     public BackupSettings Settings { get; set; }
@@ -107,7 +111,7 @@ internal sealed class BackupPod : IAsyncDisposable
     /// <summary>From now on it restores into these servers. Its temporary server keeps its version.</summary>
     public void RestoreInto(BackedUpServers servers, RestoreRequest? request = null)
     {
-        Mount(servers);
+        Mount(servers.TlsFiles);
         Settings = Settings with
         {
             Deployment = "new/orders",
@@ -183,6 +187,8 @@ internal sealed class BackupPod : IAsyncDisposable
 
     public Task UntilLoggedAsync(string text) => _pod.UntilLoggedAsync(text, _token);
 
+    public ValueTask<Stream> ConnectAsync() => _pod.ConnectAsync(PodLayout.CallPort, _token);
+
     public void Kill()
     {
         _containers.ForEach(LocalPod.End);
@@ -195,10 +201,10 @@ internal sealed class BackupPod : IAsyncDisposable
         return _pod.DisposeAsync();
     }
 
-    private void Mount(BackedUpServers servers) => _pod.Mount(others:
+    private void Mount((string Name, string Text)[] tlsFiles) => _pod.Mount(others:
     [
         .. new[] { SystemUser.Backup, SystemUser.Restore }.Select(user => (user.Task, AccessFiles.PasswordOf(user))),
-        .. servers.TlsFiles,
+        .. tlsFiles,
     ]);
 
     private void Launch(string program, IEnumerable<string> arguments) => _containers.Add(_pod.Launch(

@@ -79,12 +79,10 @@ public sealed class FullCacheTests : BackupTest
     }
 
     [Fact]
-    public async Task Agent_RaisesMaxMemory_OnlyWhileADeclaredRestoreIsUnfinished()
+    public async Task Agent_RaisesMaxMemory_OnlyWhileARestoreIsUnfinished()
     {
         await using var pod = new LocalPod();
-        var user = UserLines.Format(SystemUser.Restore.Name, SystemUser.Restore.Rules!, "secret");
         var declared = pod.Values.Budget.Data;
-        pod.Mount(user);
         await pod.StartAsync(RedisPersistence.None, Token);
 
         await pod.SendAsync(Token, ServerMarker.Restore.Write("a restore"));
@@ -93,11 +91,11 @@ public sealed class FullCacheTests : BackupTest
         await pod.SendAsync(Token, ServerMarker.Restore.Delete);
         await UntilMaxMemoryAsync(declared);
 
-        // The restore is given up, while the agent restarts.
+        // The restore is given up after the agent has restarted.
         await pod.SendAsync(Token, ServerMarker.Restore.Write("a restore"));
         await UntilMaxMemoryAsync(RestoreHeadroom.Raise(declared));
-        pod.Mount();
         await pod.StartAgentAsync(Token);
+        await pod.CallAsync(new AgentCall.AbandonRestore(), Token);
         await UntilMaxMemoryAsync(declared);
 
         Task UntilMaxMemoryAsync(long bytes) => pod.UntilAsync(

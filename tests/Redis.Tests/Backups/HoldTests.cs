@@ -127,22 +127,17 @@ public sealed class HoldTests : BackupTest
     }
 
     [Fact]
-    public async Task Backup_RestoreNeedsOlderBackups_KeepsThemUntilItIsRemoved()
+    public async Task Backup_RestoreNeedsAnOlderBackup_KeepsItUntilTheRestoreEnds()
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };
-        List<string> needed = [];
-        foreach (var path in RestoredBackup.Paths)
-        {
-            needed.Add(await pod.BackUpAsync());
-            pod.MountFile(path, needed[^1]);
-        }
+        var needed = await pod.BackUpAsync();
+        pod.MountFile(RestoreSecret.BackupPath, needed);
 
-        Assert.Equal([.. needed, await pod.BackUpAsync()], pod.Ids);
-        await pod.FailsAsync($"{DeleteCommand} {needed[0]}", "RI7044 .* restore");
-        foreach (var path in RestoredBackup.Paths)
-            pod.MountFile(path, "");
+        Assert.Equal([needed, await pod.BackUpAsync()], pod.Ids);
+        await pod.FailsAsync($"{DeleteCommand} {needed}", "RI7044 .* restore");
+        pod.MountFile(RestoreSecret.BackupPath, "");
         Assert.Equal([await pod.BackUpAsync()], pod.Ids);
     }
 

@@ -74,6 +74,8 @@ internal sealed class MemoryFiles(World world) : IFiles
     public void Copy(string source, string destination, (long Start, long End) omitted) =>
         Put(destination, At(source)[source]);
 
+    public void Link(string source, string destination) => Put(destination, At(source)[source]);
+
     public void Truncate(string path, long length) => throw world.Fail($"the agent has truncated {path} by itself");
 
     public void Move(string source, string destination)

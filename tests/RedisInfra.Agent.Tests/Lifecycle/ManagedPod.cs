@@ -63,7 +63,7 @@ internal abstract class ManagedPod : SimulatedPod
         End();
     }
 
-    protected override string Info(string section) => throw World.Fail($"{Host} has no INFO {section}");
+    protected override string Info(string section) => "";
 
     protected override RespValue? ExecuteOwn(string[] words) => null;
 

@@ -21,8 +21,6 @@ public sealed class RestoreTests
             ["From"] = args => args.From = new RedisBackupTarget.Claim { Name = "backups" },
             ["Backup"] = args => args.Backup = "20261227T120000Z-3f9a1c",
             ["Files"] = args => (args.Backup, args.Files) = (null, ["dump.rdb"]),
-            ["Shards"] = args => args.Shards = [0],
-            ["Databases"] = args => args.Databases = [3],
             ["ServerImage"] = args => args.ServerImage = "mirror.example/redis:8.2.1",
             ["ServerMemory"] = args => args.ServerMemory = Quantity.Gibibytes(9),
         };
@@ -74,6 +72,7 @@ public sealed class RestoreTests
     [Theory]
     [InlineData("cluster", "restore-check backup-check topology restore service backup")]
     [InlineData("sentinel", "restore-check backup-check topology restore sentinel-service backup")]
+    [InlineData("cluster", "restore-lock backup-check drain")]
     [InlineData("sentinel", "restore service")]
     [InlineData("standalone", "restore-check backup-check server restore service backup")]
     [InlineData("twemproxy", "a-restore-check b-restore-check a-backup-check a-topology a-restore service a-backup")]
@@ -133,16 +132,14 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task Restore_OfAnId_TellsTheJobsOfBackupsToKeepIt()
+    public async Task Lock_NoBackups_HasAJobThatLogsInAndNeedsNoStorage()
     {
-        const string Id = "20261227T120000Z-3f9a1c";
-        var restore = new RedisRestoreArgs { From = s_s3, Backup = Id };
+        var run = await ClusterRun.OfAsync(new RedisClusterArgs());
 
-        var run = await ClusterRun.OfAsync(
-            () => _ = new RedisCluster("cache", new() { Restore = restore, Backups = ArgsTests.Usual() }));
+        var job = JsonSerializer.Serialize(run.Mocks.InputsOf("cache-restore-lock")["job"]);
 
-        Assert.Contains(Id, JsonSerializer.Serialize(run.Mocks.InputsOf("cache-restore-source")));
-        Assert.Contains("cache-restore-source", JsonSerializer.Serialize(run.Mocks.InputsOf("cache-backup-check")));
+        Assert.Contains("cache-access", job);
+        Assert.DoesNotContain("rclone", job);
     }
 
     private static void Declare(string topology, ComponentResourceOptions? options)

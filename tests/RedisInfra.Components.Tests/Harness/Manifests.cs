@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Pulumi.Testing;
+using RedisInfra.Model.Backups.Restores;
 
 namespace RedisInfra.Components.Tests.Harness;
 
@@ -58,7 +59,7 @@ internal sealed partial class Manifests(params string[] passwords)
     /// <summary>
     /// The declaration of the Preflight is left out, because the HealthCheck has the same one. So is the footprint of
     /// the HealthCheck, which FootprintTests compares with the workloads, and the input "template" of the DataCheck
-    /// and the Rollout, which is the one of the workload.
+    /// and the Rollout, which is the one of the workload. The lock of restores has the Job of a declared restore.
     /// </summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
         Digest().Replace(
@@ -67,10 +68,12 @@ internal sealed partial class Manifests(params string[] passwords)
             "(digest)"),
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
 
-    private static string[] RepeatedInputsOf(MockResourceArgs request) =>
-        request.Type is "redisinfra:index:DataCheck" or "redisinfra:index:Rollout"
-            ? ["template"]
-            : ["declaration", "footprint"];
+    private static string[] RepeatedInputsOf(MockResourceArgs request) => request.Type switch
+    {
+        "redisinfra:index:DataCheck" or "redisinfra:index:Rollout" => ["template"],
+        _ when request.Inputs.GetValueOrDefault("kind") is RestoreSpec.LockKind => ["job", "spec"],
+        _ => ["declaration", "footprint"],
+    };
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>
     [GeneratedRegex("""(?<=-config-|config-digest: |version: )"?[0-9a-f]{10,16}"?|"?(?<![-\w])[0-9a-f]{16}\b"?""")]

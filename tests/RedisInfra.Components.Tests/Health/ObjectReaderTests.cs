@@ -1,17 +1,12 @@
 using System.Collections.Concurrent;
-using System.Text;
 using RedisInfra.Components.Tests.Backups;
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Health;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Components.Tests.Health;
 
@@ -87,35 +82,15 @@ public sealed class ObjectReaderTests
     }
 
     [Fact]
-    public async Task Read_NameEndsInRestore_FindsNoRestore()
+    public async Task Read_NothingDeclaresARestore_FindsTheRecordOfTheCommand()
     {
-        var run = await ClusterRun.OfAsync(() => _ = new RedisCluster("drill-restore", new()));
+        var deployed = new DeployedVariant(await ClusterRun.OfAsync(new RedisClusterArgs()));
+        Assert.Empty((await ReadAsync(deployed)).UnfinishedRestores);
 
-        Assert.Empty((await ReadAsync(new DeployedVariant(run))).WaitingRestores);
-    }
+        var summary = Convert.ToBase64String("backup one"u8);
+        deployed.Api.Create(Kinds.Secret, "cache-restore", new { data = new { unfinished = summary } });
 
-    [Theory]
-    [InlineData("latest", 0, false)]
-    [InlineData("latest", 1, true)]
-    [InlineData("20261227T120000Z-3f9a1c", 0, true)]
-    public async Task Read_RestoreHasFinished_WaitsIfAnotherOneIsDeclared(string backup, int shard, bool isWaiting)
-    {
-        var finished = await DeployAsync("latest", 0);
-        var check = finished.Mocks.Requests.Single(request => request.Name == "cache-restore-check");
-        var settings = SpecJson.Read<RestoreSpec>(FakeKubernetes.ToJson(check.Inputs)["spec"]).Settings;
-        var record = new RestoreRecord(
-            settings.Restore!.Describe(settings.Place), new("", default, 0) { Id = backup }, RestoreStage.Finished);
-        var json = Encoding.UTF8.GetBytes(BackupJson.Write(record));
-        var deployed = new DeployedVariant(await DeployAsync(backup, shard));
-        deployed.Api.Create(
-            Kinds.Secret, "cache-restore", new { data = new { record = Convert.ToBase64String(json) } });
-
-        Assert.Equal(isWaiting, (await ReadAsync(deployed)).WaitingRestores.Contains("cache-restore"));
-
-        static Task<ClusterRun> DeployAsync(string backup, int shard) => ClusterRun.OfAsync(new RedisClusterArgs
-        {
-            Restore = new() { From = ArgsTests.Usual().To, Backup = backup, Shards = [shard] },
-        });
+        Assert.Equal(("cache-restore", "backup one"), Assert.Single((await ReadAsync(deployed)).UnfinishedRestores));
     }
 
     private static async Task<DeploymentHealth> EvaluateAsync(string variant, params string[] forbidden)

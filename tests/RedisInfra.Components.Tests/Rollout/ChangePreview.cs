@@ -20,7 +20,7 @@ internal static class ChangePreview
     private static readonly string[] s_passive =
     [
         "Preflight", "ClusterIdentityCheck", "HealthCheck", "BackupCheck", "DataCheck", "NfsCheck",
-        "twemproxy Drain", "twemproxy Topology",
+        "twemproxy Drain", "twemproxy Topology", "restoreLock DataImportCheck",
     ];
 
     public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)
@@ -145,7 +145,7 @@ internal static class ChangePreview
     private static string KindOf(MockResourceArgs resource)
     {
         var type = resource.Type!.Split(':')[^1];
-        return type is "Drain" or "Topology" ? $"{At(resource, "kind")} {type}" : type;
+        return type is "Drain" or "Topology" or "DataImportCheck" ? $"{At(resource, "kind")} {type}" : type;
     }
 
     private static long MaxMemory(MockResourceArgs check) => Convert.ToInt64(At(check, "spec", "maxMemory"), null);

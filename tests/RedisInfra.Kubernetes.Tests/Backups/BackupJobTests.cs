@@ -29,7 +29,7 @@ public sealed class BackupJobTests
     public void Failure_AgentHasExplainedItsRefusal_ReportsOnlyItsFindings()
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
-        var refusal = ShardKeys.Refusal("prod/cache", "they have 3 keys");
+        var refusal = SharedErrors.ServersHaveKeys.At("prod/cache");
         var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
 
         var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged));

@@ -38,6 +38,16 @@ public sealed class CronJobsTests
     }
 
     [Fact]
+    public void History_UpHasTakenABackupBeforeTheCronJobExisted_CountsIt()
+    {
+        var time = DateTimeOffset.UnixEpoch.AddYears(57);
+        var annotations = new Dictionary<string, string> { [BackupLayout.FirstBackup] = $"{time:O}" };
+        var cronJob = new V1CronJob { Metadata = new() { Name = "backup", Uid = "cron", Annotations = annotations } };
+
+        Assert.Equal(time, CronJobs.HistoryOf(cronJob, [], []).LastSuccess);
+    }
+
+    [Fact]
     public void History_PodOfAJobHasLeftAReport_HasIt()
     {
         var cronJob = new V1CronJob { Metadata = new() { Name = "backup", Uid = "cron" } };

@@ -131,7 +131,7 @@ public sealed class BackupCheckTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes[change])));
 
-        Assert.Matches("(?s)RI7033 .*Roll back the change", failure.Message);
+        Assert.Matches("(?s)RI7033 .*--abandon", failure.Message);
         await UpdateAsync(Inputs(s_changes[change]), Inputs(s_running));
     }
 

@@ -98,8 +98,8 @@ public sealed class FinalBackupTests
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
 
-        Assert.Matches("(?s)^RI7083 .*declare cache/alpha without restore.*SKIP_BACKUP.*RI7033", refusal.Message);
-        Assert.DoesNotContain("the same restore", refusal.Message);
+        Assert.Matches("(?s)^RI7083 .*restore cache-alpha --abandon.*SKIP_BACKUP.*RI7033", refusal.Message);
+        Assert.DoesNotContain("to continue it", refusal.Message);
     }
 
     [Fact]

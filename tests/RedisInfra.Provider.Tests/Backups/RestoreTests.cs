@@ -85,25 +85,7 @@ public sealed class RestoreTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview));
 
         Assert.Matches("RI7030 .* cache-0 has 3 keys", failure.Message);
-        Assert.Equal(("plan-restore latest", 0), (Jobs, Written.Count()));
-        Assert.Equal([0], Assert.Single(_cluster.Jobs[0].Job.ReadSettings()!.Restore!.Occupied!).Databases);
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Preview_ServersHaveKeys_IsRefusedWithOrWithoutTheComparison(bool canCompare)
-    {
-        AddKeys();
-        _cluster.JobFailure = canCompare
-            ? new DiagnosticException(SharedErrors.KeysLookLost.At("prod/cache"))
-            : new UnreachableException(SharedErrors.JobFailed.At("Job"));
-
-        var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
-
-        Assert.StartsWith("RI7030", failure.Message);
-        Assert.Equal(canCompare, failure.Message.Contains("RI7060"));
-        Assert.DoesNotContain("RI7006", failure.Message);
+        Assert.Empty(Written);
     }
 
     [Fact]
@@ -117,61 +99,46 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task Restore_OfNamedShards_AcceptsKeys_AndEachRestoreHasAnotherMarker()
-    {
-        AddKeys();
-        var unknown = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(Filling(shard: 1)));
-
-        for (var accident = 0; accident < 2; accident++)
-        {
-            await CheckAsync(Filling(shard: 0));
-            await RestoreAsync(Filling(shard: 0));
-            Assert.Equal("", Unfinished);
-            await DeleteAsync();
-        }
-
-        Assert.Matches("RI7062 .* no shard 1", unknown.Message);
-        var restores = _cluster.Jobs.Where(run => run.Command == BackupLayout.RestoreCommand);
-        Assert.Equal(2, restores.DistinctBy(run => run.Job.ReadSettings()!.Restore!.Run).Count());
-    }
-
-    [Fact]
-    public async Task Record_StopsBackups_OnlyWhileKeysMayBeMissing()
+    public async Task Record_ExistsFromTheCheckUntilTheRestoreHasFinished()
     {
         await CheckAsync(s_latest);
-        await RefuseBeforeWritingAsync(s_latest);
-        Assert.Equal("", Unfinished);
-
+        Assert.Equal(s_plan.Summary, Unfinished);
         await FailToRestoreAsync();
         Assert.Equal(s_plan.Summary, Unfinished);
-        await RefuseBeforeWritingAsync(s_latest);
-        Assert.Equal(s_plan.Summary, Unfinished);
 
-        await CheckAsync(Filling(shard: 0));
-        await RefuseBeforeWritingAsync(Filling(shard: 0));
-        Assert.Equal(s_plan.Summary, Unfinished);
-        await RestoreAsync(Filling(shard: 0));
-        Assert.Equal("", Unfinished);
+        await RestoreAsync(s_latest);
+
+        Assert.Empty(Written);
     }
 
     [Fact]
-    public async Task Restore_AnApplicationHasDeletedTheMarker_StaysUnfinished_AndItsRemovalWarns()
+    public async Task Restore_RecordIsGoneBeforeItHasFinished_Fails()
     {
         await CheckAsync(s_latest);
-        _cluster.JobFailure = new(SharedErrors.RestoreStopped.At("prod/cache"));
-        await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
-        AddKeys();
-        _cluster.JobFailure = new(
-            SharedErrors.ServersHaveKeys.At("prod/cache"), SharedErrors.KeysLookLost.At("prod/cache"),
-            SharedErrors.NothingRestored.At("prod/cache"));
+        await FailToRestoreAsync();
+        _cluster.Objects.Remove("Secret prod/cache-restore");
 
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
+        await UpdateAsync(s_check, Inputs(s_latest), Inputs(s_latest));
+        var failure = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
 
-        Assert.Contains("list all shards that it should have filled", refused.Message);
-        Assert.DoesNotContain("RI7060", refused.Message);
-        Assert.Equal(s_plan.Summary, Unfinished);
-        await DeleteAsync();
-        Assert.Contains("the servers may have only some of its keys", Output);
+        Assert.Contains("was abandoned", failure.Message);
+    }
+
+    [Theory]
+    [InlineData(true, "4", true)]
+    [InlineData(true, "3", false)]
+    [InlineData(false, "4", false)]
+    public async Task Lock_Update_IsOnlyRefusedIfItMovesKeysOfARestore(bool hasBegun, string layout, bool isRefused)
+    {
+        await CheckAsync(s_latest);
+        if (hasBegun)
+            await FailToRestoreAsync();
+        var repaired = s_latest with { Image = "redis:9" };
+
+        var failure = await Record.ExceptionAsync(
+            () => UpdateAsync(s_check, Inputs(s_latest, layout: "3"), Inputs(repaired, layout: layout)));
+
+        Assert.Equal(isRefused ? "RI7033" : null, failure?.Message[..6]);
     }
 
     [Fact]
@@ -192,11 +159,10 @@ public sealed class RestoreTests
         await FailToRestoreAsync();
         Assert.True(await HasWorkAsync());
 
-        foreach (var settings in new[] { s_latest, s_latest with { Image = "valkey:9" } })
-        {
-            await CheckAsync(settings);
-            await RestoreAsync(settings);
-        }
+        await CheckAsync(s_latest);
+        await RestoreAsync(s_latest);
+        foreach (var resource in new[] { s_check, s_restore })
+            await UpdateAsync(resource, Inputs(s_latest), Inputs(s_latest with { Image = "valkey:9" }));
 
         Assert.Equal("plan-restore latest, restore one, restore one", Jobs);
         Assert.False(await HasWorkAsync());
@@ -218,19 +184,15 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task Check_AnotherRequestAfterAFailure_NeedsEmptyServers_AndDeletesTheOldJob()
+    public async Task Check_AnotherRequestAfterAFailure_IsRefused()
     {
         await CheckAsync(s_latest);
         await FailToRestoreAsync();
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
-        Assert.Contains("may be from the restore of backup one", failure.Message);
-        Assert.StartsWith("RI7025", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
-        _cluster.Objects.Remove("Pod prod/cache-0");
-        await CheckAsync(s_other);
 
-        Assert.EndsWith("plan-restore two", Jobs);
-        Assert.DoesNotContain(Job, _cluster.Objects.Keys);
+        Assert.Contains("The restore of backup one", failure.Message);
+        Assert.Contains("--abandon", failure.Message);
     }
 
     [Theory]
@@ -242,9 +204,8 @@ public sealed class RestoreTests
         await FailToRestoreAsync();
         _cluster.Objects[Job]["status"] =
             JsonNode.Parse($$"""{ "conditions": [{ "type": "Complete", "status": "{{hasSucceeded}}" }] }""");
-        var (old, more) = (Inputs(s_latest), Inputs(s_latest with { Servers = [new("1", "b", 6379)] }));
 
-        await _cluster.Provider(_engine).Update(new(s_check, "id", old, more, default, [], false, old), default);
+        await UpdateAsync(s_check, Inputs(s_latest), Inputs(s_latest with { Servers = [new("1", "b", 6379)] }));
 
         Assert.Equal(hasSucceeded, _cluster.Objects.ContainsKey(Job));
     }
@@ -254,13 +215,13 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         AddKeys();
-        _cluster.JobFailure = new(ShardKeys.Refusal("prod/cache", "they have 3 keys"));
+        _cluster.JobFailure = new(SharedErrors.ServersHaveKeys.At("a"), SharedErrors.NothingRestored.At("a"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
         await DeleteAsync();
 
-        Assert.Contains("To go on with the keys that the servers have, remove restore", refused.Message);
+        Assert.Contains("Remove restore to go on with the keys that the servers have", refused.Message);
         Assert.StartsWith("RI7030", preview.Message);
         Assert.DoesNotContain("RI7033", Output);
     }
@@ -277,40 +238,21 @@ public sealed class RestoreTests
         Assert.DoesNotContain("RI7033", Output);
     }
 
-    [Theory]
-    [InlineData("", null)]
-    [InlineData("target:b/cache: one", "cache-0 may have only some of its keys")]
-    [InlineData(null, "it isn't known whether it wrote any keys")]
-    public async Task Delete_AfterAFailedJob_WarnsOnlyOfWhatTheServersSay(string? note, string? warning)
+    [Fact]
+    public async Task Delete_AfterAFailedJob_WarnsAndLeavesNothing()
     {
         await CheckAsync(s_latest);
         await FailToRestoreAsync();
-        _cluster.Agent = note is null ? null
-            : (_, _) => AgentReply.Done with { Server = new("db0:keys=3", "", true, 16) { Restore = note } };
 
         await DeleteAsync();
 
         Assert.Empty(Written);
-        Assert.Equal(warning is not null, Output.Contains("RI7033"));
-        Assert.Contains(warning ?? "", Output);
-        Assert.DoesNotContain("empty", Output);
+        Assert.Matches("(?s)RI7033 .*only some of its keys", Output);
     }
 
-    [Fact]
-    public async Task Delete_AfterTheServers_DoesNotSpeakOfNewBackups()
-    {
-        await CheckAsync(s_latest);
-        await FailToRestoreAsync();
-        _cluster.Objects.Remove("Pod prod/cache-0");
-
-        await DeleteAsync();
-
-        Assert.Matches("RI7033 .*no server is left", Output);
-        Assert.DoesNotContain("New backups", Output);
-    }
-
-    internal static ImmutableDictionary<string, PropertyValue> Inputs(
-        BackupSettings settings, string? image = null, string? memory = null)
+    /// <param name="layout">Makes them the inputs of the lock.</param>
+    private static ImmutableDictionary<string, PropertyValue> Inputs(
+        BackupSettings settings, string? image = null, string? memory = null, string? layout = null)
     {
         var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
         var server = Map(("name", new("server")), ("resources", Map(("requests", Map()), ("limits", Map()))));
@@ -320,19 +262,14 @@ public sealed class RestoreTests
         var template = Map(("metadata", Map(("labels", Map(("a", new("b")))))), ("spec", pod));
         var spec = new RestoreSpec("cache-restore", settings, Pods) { ServerImage = image, ServerMemory = memory };
         return Of(
-            ("kind", new(RestoreSpec.Kind)), ("spec", InputValues.Write(spec)), ("kubernetes", Deployment()),
+            ("kind", new(layout is null ? RestoreSpec.Kind : RestoreSpec.LockKind)),
+            ("spec", InputValues.Write(spec with { Layout = layout })), ("kubernetes", Deployment()),
             ("job", Map(("template", template))));
     }
 
-    private static BackupSettings Filling(int shard) =>
-        s_latest with { Restore = s_latest.Restore! with { Scope = new() { Shards = [shard] } } };
-
-    private async Task RefuseBeforeWritingAsync(BackupSettings settings)
-    {
-        _cluster.JobFailure = new(SharedErrors.KeysDoNotFit.At("a"), SharedErrors.NothingRestored.At("a"));
-        await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(settings));
-        _cluster.JobFailure = null;
-    }
+    private Task UpdateAsync(
+        Urn resource, ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> now) =>
+        _cluster.Provider(_engine).Update(new(resource, "id", old, now, default, [], false, old), default);
 
     private void Fail(string why, bool isRefused = true)
     {

@@ -9,6 +9,7 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
@@ -63,7 +64,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
         await SendAsync(member, cancellationToken, "CLUSTER", "RESET", "HARD");
-        await SendAsync(member, cancellationToken, "FLUSHALL");
+        await SendAsync(member, cancellationToken, FlushFinder.OwnFlush);
     }
 
     private async Task SendAsync(Member member, CancellationToken cancellationToken, params string[] words) =>

@@ -5,6 +5,7 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -70,7 +71,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
             $"{member.Name} to be alone and empty after its reset", options.SwitchoverTimeout, options.Poll,
             nodes.Time);
         await wait.UntilAsync(IsAloneAndEmptyAsync, cancellationToken);
-        await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
+        await nodes.ExecuteAsync(member, [RespCommand.Create(FlushFinder.OwnFlush)], cancellationToken);
 
         async Task<bool> IsAloneAndEmptyAsync() =>
             await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live

@@ -6,6 +6,7 @@ using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 
@@ -50,7 +51,7 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
         }
         // Checking again ensures that no new key has arrived: a write needs a slot that the member owns or has open.
         if (await TakesNoWritesAsync(member, cancellationToken))
-            await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
+            await nodes.ExecuteAsync(member, [RespCommand.Create(FlushFinder.OwnFlush)], cancellationToken);
         return null;
     }
 

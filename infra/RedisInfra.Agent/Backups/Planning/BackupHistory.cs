@@ -130,7 +130,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         if (Holds.FindProtected().Contains(backup.Id))
             return "it is kept because keys have disappeared since it was taken";
         if (Restored.Contains(backup.Id))
-            return "the declared restore uses it";
+            return "an unfinished restore uses it";
         if (backup.NeedsOtherKey)
             return $"it was taken with {BackupKey.Describe(backup.NamedFingerprint!)}, and may be intact";
         if (backup.Manifest is not { } manifest)

@@ -26,7 +26,7 @@ public static class LargeKeyRules
         var mebibytes = (key.Bytes >> 20) + 2;
         return AgentErrors.KeyTooLarge.At(
             master.Server.Shard, $"{Describe(key)} {effect}.",
-            remedy: $"Set {setting} to at least {mebibytes}mb in config, and run up again.");
+            remedy: $"Set {setting} to at least {mebibytes}mb in config, run up, and restore again.");
     }
 
     /// <summary>The refusal of a key for whose payload maxmemory has no room.</summary>

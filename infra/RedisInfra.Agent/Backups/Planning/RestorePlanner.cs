@@ -10,10 +10,6 @@ namespace RedisInfra.Agent.Backups.Planning;
 /// <param name="settings">The deployment that gets the keys, and its request.</param>
 public sealed class RestorePlanner(BackupSettings settings)
 {
-    /// <summary>Slower than in docs/explanation/benchmarks.md, which has no network, replicas or AOF.</summary>
-    private const double KeysPerSecond = 75_000;
-    private const double BytesPerSecond = 20 << 20;
-
     /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>
     private const int MemoryPerFileByte = 8;
 
@@ -93,7 +89,7 @@ public sealed class RestorePlanner(BackupSettings settings)
 
         return new(
             Summary: $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
-            Time: EstimateTime(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
+            Time: RestorePlan.EstimateTime(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
             ServerMemory: TemporaryServerMemory.For(files.Max(file => file.UsedMemory)))
         {
             Id = backup.Id,
@@ -110,7 +106,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         var maxNeeded = Room > 0 ? TemporaryServerMemory.ToLoad(Room) : long.MaxValue;
         return new(
             Summary: $"{Amounts.Count(sizes.Count, "RDB file")} of {Amounts.Bytes(bytes)} in {settings.Place}",
-            Time: EstimateTime(bytes / AssumedBytesPerKey, bytes),
+            Time: RestorePlan.EstimateTime(bytes / AssumedBytesPerKey, bytes),
             ServerMemory: TemporaryServerMemory.Reserve + Math.Min(MemoryPerFileByte * sizes.Max(), maxNeeded))
         {
             FileBytes = bytes,
@@ -150,7 +146,4 @@ public sealed class RestorePlanner(BackupSettings settings)
         BackupOrder.NewestFirst(stored).Find(other => KeyDrops.AreMostGone(Keys(other), Keys(backup)));
 
     private static long Keys(StoredBackup backup) => backup.Manifest?.Files.Sum(file => file.Keys) ?? 0;
-
-    private static TimeSpan EstimateTime(long keys, long bytes) =>
-        TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));
 }

@@ -147,7 +147,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
             : "the keys exceed maxmemory, so the servers would evict some of them";
         var finding = SharedErrors.RestoreStopped.At(
             settings.Deployment, $"The restore has stopped: {why}. The keys that were written so far stay.",
-            remedy: "Give the servers more memory. Running up again continues.");
+            remedy: "Give the servers more memory. Running the same command again continues.");
         return Consent.Refusal(new(RiskKind.Loss, finding) { Loss = "the keys that don't fit" });
     }
 

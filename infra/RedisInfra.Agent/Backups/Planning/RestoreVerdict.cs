@@ -16,13 +16,24 @@ public sealed class RestoreVerdict(BackupSettings settings, RestoreRoom room, IR
 {
     private long Missing => masters.Sum(master => master.Missing);
 
+    /// <summary>Refuses masters with keys, unless the restore is partial, or has found them empty before.</summary>
+    /// <param name="marker">The text of this restore's marker.</param>
+    public static Diagnostic? RefuseKeys(BackupSettings settings, IReadOnlyList<ServerReading> masters, string marker)
+    {
+        var keys = masters.Sum(master => master.Info.KeyCount);
+        if (keys == 0 || settings.Restore!.Scope.IsPartial() || masters.Any(master => master.Restore == marker))
+            return null;
+        return SharedErrors.ServersHaveKeys.At(
+            settings.Deployment, $"The servers aren't empty: they have {Amounts.Count(keys, "key")}.");
+    }
+
     /// <summary>The finding for a restore that the next run continues.</summary>
     public static Diagnostic Stopped(string deployment, string why, string remedy, bool hasWritten = true)
     {
         var state = hasWritten ? " The keys that were written so far stay." : "";
         return SharedErrors.RestoreStopped.At(
             deployment, $"The restore has stopped: {why.TrimEnd('.')}.{state}",
-            remedy: $"{remedy}. Running up again continues.");
+            remedy: $"{remedy}. Running the same command again continues.");
     }
 
     /// <summary>Why the restore has failed; null if it has succeeded.</summary>
@@ -88,7 +99,7 @@ public sealed class RestoreVerdict(BackupSettings settings, RestoreRoom room, IR
         var filled = new RestoreScope { Shards = scope.Shards }.Describe();
         var others = new RestoreScope { Shards = newOwners }.Describe();
         var clause = $"slots have moved from {filled} to {others} since the backup, and their keys weren't restored: "
-            + $"if the keys were lost before the slots moved, add {others} to restore.shards, and run up again";
+            + $"if the keys were lost before the slots moved, restore {others} too";
         return [clause];
     }
 }

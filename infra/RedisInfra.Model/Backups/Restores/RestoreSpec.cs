@@ -4,13 +4,19 @@ using RedisInfra.Model.Backups.Jobs;
 namespace RedisInfra.Model.Backups.Restores;
 
 /// <summary>The input record of a restore's DataImportCheck and DataImport.</summary>
-/// <param name="Name">The name of the Job, and of the Secret with its plan and its state.</param>
+/// <param name="Name">The name of the Job, and of the Secret with its record.</param>
 /// <param name="Settings">The settings of the Job, with its <see cref="BackupSettings.Restore"/>.</param>
 /// <param name="Pods">The label selector of the servers' pods.</param>
 public sealed record RestoreSpec(string Name, BackupSettings Settings, string Pods)
 {
     /// <summary>The value of the input <c>kind</c>.</summary>
     public const string Kind = "restore";
+
+    /// <summary>The <c>kind</c> of the check that every deployment has. Its settings name no backup.</summary>
+    public const string LockKind = "restoreLock";
+
+    /// <summary>For that check: a string that differs whenever an update would move keys.</summary>
+    public string? Layout { get; init; }
 
     /// <summary>For the check: the objects that the user must create.</summary>
     public IReadOnlyList<JobNeed> Needs { get; init; } = [];

@@ -17,7 +17,7 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RequiresTls { get; init; }
 
-    /// <summary>The name of each declared restore, which its record has, too; null if there is none.</summary>
+    /// <summary>The name that the record of a restore would have, for each pool; null without Redis.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Restores { get; init; }
 

@@ -43,11 +43,8 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The Jobs of each declared CronJob.</summary>
     public ImmutableArray<JobHistory> Backups { get; init; } = [];
 
-    /// <summary>The declared restores that have begun and haven't finished, each with its summary.</summary>
+    /// <summary>The restores that haven't finished, each with its summary.</summary>
     public ImmutableArray<(string Name, string Summary)> UnfinishedRestores { get; init; } = [];
-
-    /// <summary>The names of the declared restores of which no write is recorded.</summary>
-    public ImmutableArray<string> WaitingRestores { get; init; } = [];
 
     /// <summary>The keys of the declared CronJobs whose Secrets could be read.</summary>
     public ImmutableArray<ObservedBackupKey> BackupKeys { get; init; } = [];

@@ -55,9 +55,9 @@ public sealed class RestoreVerdictTests
     {
         var settings = Settings(isPartial ? s_partial : new());
 
-        var findings = OccupiedServers.Check(settings, [Reading(keys, 0) with { Restore = marker }], "mine", []);
+        var refusal = RestoreVerdict.RefuseKeys(settings, [Reading(keys, 0) with { Restore = marker }], "mine");
 
-        Assert.Equal(isRefused, findings.Count > 0);
+        Assert.Equal(isRefused, refusal is not null);
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class RestoreVerdictTests
     }
 
     [Theory]
-    [InlineData(new[] { 1 }, "from shard 1 to shard 2 .* add shard 2 to restore.shards")]
+    [InlineData(new[] { 1 }, "from shard 1 to shard 2 .* restore shard 2 too")]
     [InlineData(new[] { 0, 1 }, "from shards 0, 1 to shard 2 ")]
     [InlineData(new[] { 1, 2 }, "^$")]
     [InlineData(new[] { 2 }, "^$")]

@@ -27,6 +27,7 @@ files:
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
+  restore: 5f6be105df83b7190c5ff182b2f71ab798ad1ad2d2bfc476dbbc7b3e6ba5a56b
   settings: |
     maxmemory-policy noeviction
     repl-ping-replica-period 2
@@ -42,6 +43,7 @@ users:
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
+    user redisinfra-restore reset on #8bd637a967f5b1335746a37f5500e6b3ae8ae8e30626772a899cd091cfe2a05f resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select -function +function|list +function|dump +function|load +function|delete +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict
 ---
 # DataCheck cache-data-check
 kubernetes: {namespace: default, deployment: cache}
@@ -64,6 +66,9 @@ spec:
   subject: RedisCluster "cache"
   volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
+---
+# DataImportCheck cache-restore-lock
+{kind: restoreLock, kubernetes: {namespace: default, deployment: cache}}
 ---
 # Drain cache-drain
 kind: cluster
@@ -99,6 +104,7 @@ spec:
   objects:
   - {kind: ConfigMap, name: cache-mark}
   - {kind: NetworkPolicy, name: cache}
+  - {kind: NetworkPolicy, name: cache-backup}
   - kind: PodDisruptionBudget
     name: cache-0
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
@@ -127,6 +133,7 @@ spec:
   - {kind: Service, name: cache-2-1-ip, selector: {app.kubernetes.io/managed-by: redisinfra, statefulset.kubernetes.io/pod-name: cache-2-1}}
   - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}}
   - {kind: ServiceAccount, name: cache}
+  - {kind: ServiceAccount, name: cache-backup}
   - kind: StatefulSet
     name: cache-0
     replicas: 2
@@ -140,6 +147,23 @@ spec:
     replicas: 2
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
   redundancy: {deployment: cache, faultTolerance: zone, groups: [{kind: redisCluster, copies: 2, shards: 3}], spreadsMasters: true}
+  restores: [cache-restore]
+---
+# NetworkPolicy cache-backup-policy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
+  podSelector:
+    matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -157,6 +181,10 @@ spec:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}]
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}, {port: 16379, protocol: TCP}, {port: 6376, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
@@ -423,6 +451,16 @@ metadata:
   namespace: default
   annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+automountServiceAccountToken: false
+---
+# ServiceAccount cache-backup-account
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
 automountServiceAccountToken: false
 ---
 # StableIps cache-ips

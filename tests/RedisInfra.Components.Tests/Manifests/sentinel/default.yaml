@@ -27,6 +27,7 @@ files:
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
+  restore: 5f6be105df83b7190c5ff182b2f71ab798ad1ad2d2bfc476dbbc7b3e6ba5a56b
   sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
   settings: |
     maxmemory-policy noeviction
@@ -50,6 +51,7 @@ users:
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +replconf +ping
     user redisinfra-sentinel reset on #ef73f6ea9edf921ac5c1b86c2b67d2f21d7f78aba6bd38a7dbd0411cdcb48646 &* +multi +slaveof +ping +exec +subscribe +psubscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill
+    user redisinfra-restore reset on #8bd637a967f5b1335746a37f5500e6b3ae8ae8e30626772a899cd091cfe2a05f resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select -function +function|list +function|dump +function|load +function|delete +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict
 ---
 # DataCheck cache-data-check
 kubernetes: {namespace: default, deployment: cache}
@@ -72,6 +74,9 @@ spec:
   subject: RedisSentinel "cache"
   volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 workloads: {cache: (digest)}
+---
+# DataImportCheck cache-restore-lock
+{kind: restoreLock, kubernetes: {namespace: default, deployment: cache}}
 ---
 # Deployment cache-proxy
 apiVersion: apps/v1
@@ -178,6 +183,7 @@ spec:
     replicas: 2
     selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
   - {kind: NetworkPolicy, name: cache}
+  - {kind: NetworkPolicy, name: cache-backup}
   - {kind: NetworkPolicy, name: cache-proxy}
   - {kind: NetworkPolicy, name: cache-sentinel}
   - {kind: PodDisruptionBudget, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
@@ -202,6 +208,7 @@ spec:
     name: cache-sentinels
     selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
   - {kind: ServiceAccount, name: cache}
+  - {kind: ServiceAccount, name: cache-backup}
   - {kind: StatefulSet, name: cache, replicas: 3, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   - kind: StatefulSet
     name: cache-sentinel
@@ -213,6 +220,23 @@ spec:
     groups:
     - {kind: sentinelSet, copies: 3, quorum: 2, sentinelWorkload: cache-sentinel, sentinels: 3, shards: 1, workload: cache}
     - {kind: proxies, copies: 2, shards: 1, workload: cache-proxy}
+  restores: [cache-restore]
+---
+# NetworkPolicy cache-backup-policy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
+  podSelector:
+    matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -239,6 +263,10 @@ spec:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}]
     ports: [{port: 6378, protocol: TCP}]
   - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
@@ -746,6 +774,16 @@ metadata:
   namespace: default
   annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+automountServiceAccountToken: false
+---
+# ServiceAccount cache-backup-account
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
 automountServiceAccountToken: false
 ---
 # StatefulSet cache-member

@@ -25,6 +25,7 @@ files:
   deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
   internal: plain
   ports: plain
+  restore: 5f6be105df83b7190c5ff182b2f71ab798ad1ad2d2bfc476dbbc7b3e6ba5a56b
   settings: |
     maxmemory-policy noeviction
     repl-ping-replica-period 2
@@ -38,6 +39,7 @@ users:
   users: |
     user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
+    user redisinfra-restore reset on #8bd637a967f5b1335746a37f5500e6b3ae8ae8e30626772a899cd091cfe2a05f resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select -function +function|list +function|dump +function|load +function|delete +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict
 ---
 # DataCheck cache-data-check
 kubernetes: {namespace: default, deployment: cache}
@@ -61,6 +63,9 @@ spec:
   volumes: [{name: data, isEphemeral: false, isOnNfs: false, sharedClaim: cache-data}]
 workloads: {cache: (digest)}
 ---
+# DataImportCheck cache-restore-lock
+{kind: restoreLock, kubernetes: {namespace: default, deployment: cache}}
+---
 # GeneratedPassword cache-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: auth}}
 ---
@@ -73,6 +78,7 @@ spec:
   objects:
   - {kind: ConfigMap, name: cache-mark}
   - {kind: NetworkPolicy, name: cache}
+  - {kind: NetworkPolicy, name: cache-backup}
   - {kind: Secret, name: cache-auth}
   - {kind: Secret, name: cache-binding}
   - kind: Service
@@ -88,11 +94,29 @@ spec:
     name: cache-nodes
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, redisinfra.io/workload: StatefulSet}
   - {kind: ServiceAccount, name: cache}
+  - {kind: ServiceAccount, name: cache-backup}
   - kind: StatefulSet
     name: cache
     replicas: 1
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
   redundancy: {deployment: cache, faultTolerance: zone, groups: [{kind: singleServers, copies: 1, shards: 1, workload: cache}]}
+  restores: [cache-restore]
+---
+# NetworkPolicy cache-backup-policy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
+  podSelector:
+    matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -106,7 +130,12 @@ spec:
   egress:
   - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
   - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
-  ingress: [{from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}]
+  ingress:
+  - {from: [{podSelector: {}}], ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]}
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
@@ -267,6 +296,16 @@ metadata:
   namespace: default
   annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+automountServiceAccountToken: false
+---
+# ServiceAccount cache-backup-account
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
 automountServiceAccountToken: false
 ---
 # StatefulSet cache-server

@@ -34,6 +34,7 @@ files:
   proxy-ports: plain
   proxy-tls.crt: ""
   proxy-tls.key: ""
+  restore: 5f6be105df83b7190c5ff182b2f71ab798ad1ad2d2bfc476dbbc7b3e6ba5a56b
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
@@ -46,6 +47,7 @@ users:
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +client|kill +function|list
+    user redisinfra-restore reset on #8bd637a967f5b1335746a37f5500e6b3ae8ae8e30626772a899cd091cfe2a05f resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select -function +function|list +function|dump +function|load +function|delete +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict
 ---
 # DataCheck cache-main-data-check
 kubernetes: {namespace: default, deployment: cache}
@@ -68,6 +70,9 @@ spec:
   subject: TwemproxyPool "cache"
   volumes: [{name: data, isEphemeral: false, isOnNfs: false}]
 workloads: {cache-main: (digest)}
+---
+# DataImportCheck cache-main-restore-lock
+{kind: restoreLock, kubernetes: {namespace: default, deployment: cache}}
 ---
 # Deployment cache-proxy
 apiVersion: apps/v1
@@ -216,6 +221,7 @@ spec:
     name: cache-proxy
     replicas: 2
     selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  - {kind: NetworkPolicy, name: cache-backup}
   - {kind: NetworkPolicy, name: cache-proxy}
   - {kind: NetworkPolicy, name: cache-shards}
   - kind: PodDisruptionBudget
@@ -236,6 +242,7 @@ spec:
     name: cache-shards
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra}
   - {kind: ServiceAccount, name: cache}
+  - {kind: ServiceAccount, name: cache-backup}
   - kind: StatefulSet
     name: cache-main
     replicas: 3
@@ -244,6 +251,23 @@ spec:
     deployment: cache
     faultTolerance: zone
     groups: [{kind: proxies, copies: 2, shards: 1, workload: cache-proxy}, {kind: singleServers, copies: 1, shards: 3, workload: cache-main}]
+  restores: [cache-main-restore]
+---
+# NetworkPolicy cache-backup-policy
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+spec:
+  egress:
+  - {to: [{podSelector: {matchLabels: {app.kubernetes.io/managed-by: redisinfra}}}]}
+  - {ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]}
+  podSelector:
+    matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
+  policyTypes: [Ingress, Egress]
 ---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1
@@ -277,6 +301,10 @@ spec:
   - from:
     - {podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
     - {podSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
+    ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
+  - from:
+    - podSelector:
+        matchLabels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
     ports: [{port: 6379, protocol: TCP}, {port: 6380, protocol: TCP}]
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
@@ -522,6 +550,16 @@ metadata:
   namespace: default
   annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+automountServiceAccountToken: false
+---
+# ServiceAccount cache-backup-account
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cache-backup
+  namespace: default
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  labels: {app.kubernetes.io/component: backup, app.kubernetes.io/instance: cache-backup, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: backup}
 automountServiceAccountToken: false
 ---
 # StatefulSet cache-main

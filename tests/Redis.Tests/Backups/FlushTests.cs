@@ -1,0 +1,278 @@
+using Redis.Tests.Agents;
+using Redis.Tests.ClusterMembers;
+using Redis.Tests.SentinelSets;
+using Redis.Tests.Servers;
+using RedisInfra.Components;
+using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Twemproxy;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Ring;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>Agents keep the AOF from before a flush, and a Job brings its keys back.</summary>
+public sealed class FlushTests : BackupTest
+{
+    private const string Redis = "8.6";
+    private const string Valkey = "valkey-9.1.0";
+
+    // Commands are separated by bars.
+    private const string InTransaction = "MULTI|SET {b}:unseen 1|FLUSHALL|EXEC";
+    private const string InScript = "EVAL redis.call('flushall') 0";
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Redis, "FLUSHALL")]
+    [InlineData(Valkey, InScript)]
+    [Trait("Category", "Default")]
+    public async Task Standalone_IsFlushedAndRestarted_GetsItsKeysBack(string version, string flush)
+    {
+        await using var pod = await StartAsync(version);
+
+        await SufferAsync(pod, flush, witness: pod);
+        await pod.StartAsync(new(), Token);
+        await UndoAsync(BackupTopology.Standalone, version, [[pod]]);
+
+        await AssertRestoredAsync(pod);
+    }
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Redis, InScript)]
+    [InlineData(Valkey, InTransaction)]
+    public async Task SentinelSet_IsFlushedAndLosesItsMaster_GetsItsKeysBackFromAReplica(string version, string flush)
+    {
+        await using var set = new SetServers(version);
+        var master = await set.FormAsync();
+        await SufferAsync(master, flush, [.. set.Members]);
+
+        await master.StopAsync(Token);
+        await set.KillAsync(master, withDisk: true);
+        await set.StartAsync(master);
+        var successor = await set.FormedAsync();
+        await UndoAsync(BackupTopology.Sentinel, version, [[.. set.Members]]);
+
+        await AssertRestoredAsync(successor);
+    }
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Redis, InTransaction)]
+    [InlineData(Valkey, "FLUSHDB ASYNC")]
+    public async Task Cluster_IsFlushedAndTheSlotMoves_TheKeysArriveAtItsNewOwner(string version, string flush)
+    {
+        await using var cluster = new ClusterPods(new(), version: version);
+        await cluster.FillAsync();
+        var (source, target) = (cluster.Of(0, 0), cluster.Of(1, 0));
+        await SufferAsync(source, flush, source, cluster.Of(0, 1));
+        await SendAsync(target, "DEL {c}:0");
+
+        var (from, to) = (await SendAsync(source, "CLUSTER MYID"), await SendAsync(target, "CLUSTER MYID"));
+        await SendAsync(target, $"CLUSTER SETSLOT 3300 IMPORTING {from}");
+        await SendAsync(source, $"CLUSTER SETSLOT 3300 MIGRATING {to}");
+        var migrate = $"MIGRATE {target.Address} 6379  0 9000 AUTH {LocalPod.Password}";
+        await SendAsync(source, migrate + " KEYS {b}:both {b}:new");
+        foreach (var master in new[] { target, source, cluster.Of(2, 0) })
+            await SendAsync(master, $"CLUSTER SETSLOT 3300 NODE {to}");
+        await source.StopAsync(Token);
+        await cluster.StartAsync(source);
+        await cluster.UntilReadyAsync(source);
+        await UndoAsync(BackupTopology.Cluster, version, [.. cluster.All.Chunk(2)]);
+
+        await AssertRestoredAsync(target);
+        Assert.Equal("100", await cluster.CountKeysAsync(0));
+        Assert.Equal("99", await cluster.CountKeysAsync(1));
+    }
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Redis, "FLUSHDB")]
+    [InlineData(Valkey, "FLUSHALL")]
+    public async Task Pool_AShardIsFlushedAndRestarted_GetsItsKeysBack(string version, string flush)
+    {
+        await using var first = await StartAsync(version);
+        await using var second = await StartAsync(version);
+        var ring = new RingPool("", [new("shard-0", "a", 1, 1), new("shard-1", "b", 1, 1)]) { HashTag = "{}" };
+        var owner = new KeyRing(ring).IndexOf("{b}"u8.ToArray()) == 0 ? first : second;
+
+        await SufferAsync(owner, flush, witness: owner);
+        await owner.StartAsync(new(), Token);
+        await UndoAsync(BackupTopology.Twemproxy, version, [[first], [second]], RingFenceText.Lines(ring));
+
+        await AssertRestoredAsync(owner);
+    }
+
+    [Fact]
+    public async Task DatabasesAreFlushedOneAfterAnother_OnlyTheseAreRestored()
+    {
+        await using var pod = await StartAsync(NewerServers.System);
+        await SendAsync(pod, "SET deleted 1|SELECT 2|SET later 1|SELECT 3|SET lost 1|FLUSHDB|SELECT 0|DEL deleted");
+        Assert.Equal([3], (await UntilNotedAsync(pod, flush => flush is not null))!.Databases);
+        await SendAsync(pod, "SELECT 2|FLUSHDB|SELECT 0");
+        await UntilNotedAsync(pod, flush => flush!.RepeatedAt is not null);
+
+        await UndoAsync(BackupTopology.Standalone, NewerServers.System, [[pod]]);
+
+        Assert.Equal("", await SendAsync(pod, "GET deleted"));
+        Assert.Equal("1", await SendAsync(pod, "SELECT 3|GET lost"));
+        Assert.Equal("1", await SendAsync(pod, "SELECT 2|GET later"));
+    }
+
+    [Fact]
+    public async Task Files_AreErasedByOurOwnFlush_AndOnRequest_AndAnEmptyFlushIsNotKept()
+    {
+        await using var pod = await StartAsync(NewerServers.System);
+        await SendAsync(pod, "FLUSHALL|SET a 1|FLUSHALL");
+        Assert.Null((await UntilNotedAsync(pod, flush => flush is not null))!.RepeatedAt);
+
+        await SendAsync(pod, $"SET a 1|{FlushFinder.OwnFlush}");
+        await UntilNotedAsync(pod, flush => flush is null);
+        Assert.False(Directory.Exists(KeptFolder(pod)));
+
+        await SendAsync(pod, "SET a 1|FLUSHALL");
+        await pod.CallAsync(new AgentCall.ForgetFlush(), Token);
+        Assert.Null(await NotedAsync(pod));
+        Assert.False(Directory.Exists(KeptFolder(pod)));
+    }
+
+    [Fact]
+    public async Task Files_WouldFillTheVolume_AreGivenUpAfterTheRewrite()
+    {
+        await using var pod = new LocalPod { Environment = { [PodLayout.DataLimit] = $"{8 << 20}" } };
+        await pod.StartAsync(new(), Token);
+        await UntilFollowedAsync(pod);
+        await SendAsync(pod, $"SET a {new string('x', 7 << 20)}|FLUSHALL");
+        Assert.True((await UntilNotedAsync(pod, flush => flush is not null))!.IsKept());
+
+        await RewriteAsync(pod);
+
+        var flush = await UntilNotedAsync(pod, flush => !flush!.IsKept());
+        Assert.Equal("the volume needed the room", flush!.WhyNotKept);
+        Assert.False(Directory.Exists(KeptFolder(pod)));
+    }
+
+    [Fact]
+    public async Task Files_AreIncomplete_AreNotSent()
+    {
+        await using var pod = await StartAsync(NewerServers.System);
+        await SendAsync(pod, "SET a 1|FLUSHALL");
+        var flush = (await UntilNotedAsync(pod, flush => flush is not null))!;
+
+        File.Delete($"{KeptFolder(pod)}/{flush.Parts[0]}");
+
+        await UntilNotedAsync(pod, flush => !flush!.IsKept());
+        var reply = await pod.CallAsync(new AgentCall.SendFlushed(flush.Data.Bytes), Token);
+        Assert.Equal((AgentOutcome.Refused, "the kept files are gone or incomplete"), (reply.Outcome, reply.Message));
+    }
+
+    private static string KeptFolder(LocalPod pod) => $"{pod.Store}/appendonlydir/before-flush";
+
+    private async Task<LocalPod> StartAsync(string version)
+    {
+        var pod = new LocalPod(version == NewerServers.System ? null : version);
+        await pod.StartAsync(new(), Token);
+        await UntilFollowedAsync(pod);
+        return pod;
+    }
+
+    /// <summary>A generation of the AOF that lives for less than a second may never get links.</summary>
+    private Task UntilFollowedAsync(LocalPod pod)
+    {
+        var folder = $"{pod.Store}/appendonlydir";
+        return pod.UntilAsync(() => Task.FromResult(IsFollowed()), Token);
+
+        bool IsFollowed() => Directory.Exists(folder) && Directory.GetFiles(folder, "*.incr.aof") is [var part]
+            && File.Exists($"{folder}/current/{Path.GetFileName(part)}");
+    }
+
+    /// <summary>Writes, flushes, rewrites twice without a pause, flushes again, and writes new keys.</summary>
+    /// <param name="witness">The pods whose agents must notice both flushes.</param>
+    private async Task SufferAsync(LocalPod master, string flush, params LocalPod[] witness)
+    {
+        await SendAsync(master, "SET {b}:text FLUSHALL|SET {b}:both old|SET {b}:gone 1|RPUSH {b}:list a");
+        await RewriteAsync(master);
+        await Task.WhenAll(witness.Select(UntilFollowedAsync));
+        await SendAsync(master, $"RPUSH {{b}}:list b|DEL {{b}}:gone|SET {{b}}:ttl 1 EX 9000|{flush}");
+        await RewriteAsync(master);
+        await RewriteAsync(master);
+        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, noted => noted is not null)));
+        await SendAsync(master, "SET {b}:between 1|FLUSHALL|SET {b}:both new|SET {b}:new 1");
+        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, noted => noted!.RepeatedAt is not null)));
+    }
+
+    private async Task AssertRestoredAsync(LocalPod master)
+    {
+        Assert.Equal("FLUSHALL new 1", await SendAsync(master, "MGET {b}:text {b}:both {b}:new"));
+        Assert.Equal("a b", await SendAsync(master, "LRANGE {b}:list 0 -1"));
+        Assert.InRange(int.Parse(await SendAsync(master, "TTL {b}:ttl")), 8000, 9000);
+        Assert.Equal("0", await SendAsync(master, "EXISTS {b}:gone {b}:unseen {b}:between"));
+    }
+
+    /// <summary>Does what the command does, without Kubernetes.</summary>
+    private async Task UndoAsync(BackupTopology topology, string version, LocalPod[][] shards, string? ring = null)
+    {
+        var pods = shards.SelectMany((shard, index) => shard.Select(pod => (Pod: pod, Shard: index))).ToList();
+        var servers = pods.ConvertAll(entry => new BackupServer($"shard-{entry.Shard}", entry.Pod.Address, 6379));
+        await using var job = new BackupPod(topology, servers, version, Token);
+        var settings = job.Settings with { Restore = new() { Databases = shards.Length > 1 ? 1 : 16, Ring = ring } };
+        List<PodFlush> found = [];
+        foreach (var (pod, shard) in pods)
+        {
+            if (await NotedAsync(pod) is { } flush)
+                found.Add(new(pod.Address, shard, flush));
+        }
+
+        var (_, choice) = FlushUndo.Plan(settings, FlushUndo.Choose(found, []), []);
+        choice = choice with { Token = new byte[BackupTransfer.TokenBytes] };
+        job.Settings = choice.AddTo(settings);
+        var running = job.SucceedsAsync(BackupLayout.UndoFlushCommand);
+        await job.UntilLoggedAsync(LogLine.Listen);
+        await using var tunnel = await job.ConnectAsync();
+        await tunnel.WriteAsync(choice.Token, Token);
+        foreach (var file in choice.Flushed)
+        {
+            var pod = pods.Single(entry => entry.Pod.Address == file.Name).Pod;
+            await using var agent = await pod.ConnectAsync(PodLayout.CallPort, Token);
+            var password = AccessFiles.PasswordOf(SystemUser.Admin);
+            var call = new AgentRequest(password, new AgentCall.SendFlushed(file.Bytes));
+            Assert.Equal(AgentOutcome.Done, (await PodAgent.SendAsync(agent, call, Token)).Outcome);
+            await agent.WriteAsync(new byte[1], Token);
+            await StreamCopy.ExactlyAsync(agent, tunnel, file.Bytes, _ => { }, Token);
+        }
+
+        await running;
+    }
+
+    private async Task RewriteAsync(LocalPod pod)
+    {
+        await SendAsync(pod, "BGREWRITEAOF");
+        await pod.UntilAsync(HasEndedAsync, Token);
+
+        async Task<bool> HasEndedAsync()
+        {
+            var info = InfoText.Parse(await SendAsync(pod, "INFO persistence"));
+            return info.Number("aof_rewrite_in_progress") + info.Number("aof_rewrite_scheduled") == 0;
+        }
+    }
+
+    private async Task<NotedFlush?> NotedAsync(LocalPod pod) =>
+        (await pod.CallAsync(new AgentCall.CheckHealth(), Token)).Health!.Flush;
+
+    private async Task<NotedFlush?> UntilNotedAsync(LocalPod pod, Func<NotedFlush?, bool> holds)
+    {
+        await pod.UntilAsync(async () => holds(await NotedAsync(pod)), Token);
+        return await NotedAsync(pod);
+    }
+
+    /// <returns>The reply to the last command.</returns>
+    private async Task<string> SendAsync(LocalPod pod, string commands)
+    {
+        var replies = await pod.SendAsync(
+            Token, [.. commands.Split('|').Select(words => RespCommand.Create(words.Split(' ')))]);
+        Assert.All(replies, reply => Assert.False(reply.IsError, reply.Text));
+        return string.Join(' ', replies[^1].Items.DefaultIfEmpty(replies[^1]).Select(item => item.Text));
+    }
+}
