@@ -28,6 +28,9 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
 
     private int _searches;
 
+    /// <summary>Whether the last flush was found in the AOF before the server had counted it.</summary>
+    private bool _isCountDue;
+
     /// <inheritdoc cref="HealthReport.Flush"/>
     public NotedFlush? Flush { get; private set; }
 
@@ -64,11 +67,11 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         if (_before is null)
             Flush = _links.ReadKept();
 
-        // The lengths of the parts come before the counters, so a flush that isn't counted yet is beyond them.
+        // The lengths of the parts come before INFO, so a flush of which INFO has no sign yet is beyond them.
         var parts = _links.ReadParts();
         var info = await server.InfoAsync("server", "memory", "persistence", "replication", "keyspace", "commandstats");
         await ReviewKeptAsync(info);
-        if (_before is not null && FlushRules.HasFlushed(_before, info) && !await TryToNoteAsync(_before))
+        if (_before is not null && !await TryToNoteAsync(_before, info))
             return info;
 
         // Between two runs of the server, a repair may have replaced a part by another file with its name.
@@ -81,16 +84,23 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         return info;
     }));
 
-    /// <returns>False if the flush may not have reached the AOF yet.</returns>
-    private async Task<bool> TryToNoteAsync(InfoText before)
+    /// <returns>False if a flush may not have reached the AOF or the server's counters yet.</returns>
+    private async Task<bool> TryToNoteAsync(InfoText before, InfoText now)
     {
+        var isCounted = FlushRules.HasCountedFlush(before, now);
+        if (!isCounted && !FlushRules.MayFlushInBackground(before, now))
+            return true;
+
+        // A search finds each flush only once, so whatever can fail comes first.
         var slots = files.Kind == ServerKind.Cluster ? await ReadSlotsAsync() : null;
-        var mayBeFound = _links.IsFollowing && ++_searches <= MaxSearches;
-        var found = mayBeFound ? _links.FindNewFlushes() : [];
-        if (mayBeFound && found.Count == 0)
+        var mayLearnMore = ++_searches <= MaxSearches && (_links.IsFollowing || !isCounted);
+        var found = mayLearnMore && _links.IsFollowing ? _links.FindNewFlushes() : [];
+        if (mayLearnMore && found.Count == 0)
             return false;
 
         _searches = 0;
+        var isOnlyCounted = found.Count == 0 && isCounted && !_isCountDue;
+        _isCountDue = found.Count > 0 && !isCounted;
         if (found.Exists(flush => flush.IsOwn))
         {
             Forget();
@@ -98,7 +108,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         }
 
         var losses = found.FindAll(flush => !FlushRules.WasEmpty(flush, before, _links.KnownBytes));
-        if (losses.Count > 0 || (found.Count == 0 && before.KeyCount > 0))
+        if (losses.Count > 0 || (isOnlyCounted && before.KeyCount > 0))
             Note(FlushRules.Describe(losses, before, slots, _pod.Time.GetUtcNow()), before, isInAof: found.Count > 0);
         return true;
     }

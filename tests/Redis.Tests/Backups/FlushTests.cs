@@ -1,3 +1,4 @@
+using System.Text;
 using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
 using Redis.Tests.SentinelSets;
@@ -119,6 +120,55 @@ public sealed class FlushTests : BackupTest
         Assert.Equal("", await SendAsync(pod, "GET deleted"));
         Assert.Equal("1", await SendAsync(pod, "SELECT 3|GET lost"));
         Assert.Equal("1", await SendAsync(pod, "SELECT 2|GET later"));
+    }
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(Redis)]
+    [InlineData(Valkey)]
+    public async Task FlushOfManyKeys_WhoseClientDoesNotWaitForTheReply_IsKept(string version)
+    {
+        await using var pod = await StartAsync(version);
+        await pod.SendAsync(Token, RespCommand.Create("EVAL", "for i = 1, 300000 do redis.call('set', i, 1) end", "0"));
+
+        await using (var client = await pod.ConnectAsync(6379, Token))
+        {
+            var login = $"*2\r\n$4\r\nAUTH\r\n${LocalPod.Password.Length}\r\n{LocalPod.Password}\r\n";
+            await client.WriteAsync(Encoding.ASCII.GetBytes($"{login}FLUSHALL\r\n"), Token);
+        }
+
+        Assert.True((await UntilNotedAsync(pod, flush => flush is not null))!.IsKept());
+    }
+
+    [Fact]
+    public async Task RepeatedFlushes_AddNoFilesAndNoEvents_AndExpireADayAfterTheFirst()
+    {
+        await using var pod = await StartAsync(NewerServers.System);
+        await SendAsync(pod, "SET a 1|FLUSHALL");
+        var noted = (await UntilNotedAsync(pod, flush => flush is not null))!;
+        await RewriteAsync(pod);
+        var keptBytes = KeptBytes();
+
+        for (var round = 0; round < 3; round++)
+        {
+            await UntilFollowedAsync(pod);
+            await SendAsync(pod, "SET a 1|FLUSHALL");
+            noted = (await UntilNotedAsync(pod, flush => flush!.RepeatedAt != noted.RepeatedAt))!;
+            await RewriteAsync(pod);
+        }
+
+        Assert.Equal(keptBytes, KeptBytes());
+        Assert.Single(pod.Log.Split('\n'), line => line.Contains("was flushed", StringComparison.Ordinal));
+
+        await pod.StopAsync(Token);
+        var record = $"{KeptFolder(pod)}/flush.json";
+        var dayBefore = noted.Time - NotedFlush.Lifetime;
+        var text = await File.ReadAllTextAsync(record, Token);
+        await File.WriteAllTextAsync(record, text.Replace($"{noted.Time:s}", $"{dayBefore:s}"), Token);
+        await pod.StartAsync(new(), Token);
+
+        await UntilNotedAsync(pod, flush => flush is null && !Directory.Exists(KeptFolder(pod)));
+
+        long KeptBytes() => new DirectoryInfo(KeptFolder(pod)).GetFiles("appendonly.*").Sum(file => file.Length);
     }
 
     [Fact]

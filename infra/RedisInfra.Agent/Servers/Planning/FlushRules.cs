@@ -21,12 +21,24 @@ internal static class FlushRules
         ["hexpire", "hpexpire", "hexpireat", "hpexpireat", "hsetex", "hgetex"];
 
     /// <summary>Compares two answers to INFO. A restart or CONFIG RESETSTAT resets the counters.</summary>
-    public static bool HasFlushed(InfoText before, InfoText now)
+    public static bool HasCountedFlush(InfoText before, InfoText now)
     {
         var isSameCount = now.Text("run_id") == before.Text("run_id") && Count(now) >= Count(before);
         return Count(now) > (isSameCount ? Count(before) : 0);
 
         static long Count(InfoText info) => info.SuccessfulCalls("flushall") + info.SuccessfulCalls("flushdb");
+    }
+
+    /// <summary>
+    /// Whether the server has passed as many objects to its background thread as a flush would. Redis 7.4 and later
+    /// count a flush only when that thread has freed all keys, and never if the client has disconnected by then.
+    /// </summary>
+    public static bool MayFlushInBackground(InfoText before, InfoText now)
+    {
+        var smallestDatabase = before.Databases.Select(before.KeyCountOf).DefaultIfEmpty().Min();
+        return Passed(now) - Passed(before) > smallestDatabase / 2;
+
+        static long Passed(InfoText info) => info.Number("lazyfree_pending_objects") + info.Number("lazyfreed_objects");
     }
 
     /// <summary>Whether the next part of the AOF will continue the current ones, unlike after a full sync.</summary>
