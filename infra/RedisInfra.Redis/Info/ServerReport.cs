@@ -7,11 +7,6 @@ namespace RedisInfra.Redis.Info;
 /// <param name="Databases">The number of the server's databases; 0 if the server doesn't report it.</param>
 public sealed record ServerReport(string Info, string ClusterNodes, bool SavesSnapshots, int Databases)
 {
-    /// <summary>
-    /// The marker of a restore that has begun at the server, and hasn't finished; "" if there is none.
-    /// </summary>
-    public string Restore { get; init; } = "";
-
     /// <summary>Its answer to CLUSTER INFO; null outside of a Redis Cluster.</summary>
     public string? ClusterInfo { get; init; }
 

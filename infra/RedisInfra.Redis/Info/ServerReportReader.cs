@@ -20,15 +20,8 @@ public static class ServerReportReader
         var save = await ReadSettingAsync("save") ?? "";
         var databases = int.Parse(await ReadSettingAsync("databases") ?? "0", CultureInfo.InvariantCulture);
         var nodes = kind == ServerKind.Cluster ? await ReadClusterAsync("NODES") : null;
-        var markers = await sendMany([ServerMarker.Restore.Read]);
-        // A Sentinel has no functions. Of a server that loads or has lost its master, INFO already says that.
-        var isExcused = kind == ServerKind.Sentinel || markers[0].ErrorCode is "LOADING" or "MASTERDOWN";
-        if (markers[0].IsError && !isExcused)
-            throw new RedisErrorException("FUNCTION LIST", markers[0].Text);
-        var restore = ServerMarker.TextOf(markers[0]);
         return new(info.Text, nodes ?? "", SavesSnapshots: save != "", databases)
         {
-            Restore = restore,
             ClusterInfo = clusterInfo,
             IsInSentinelSet = kind == ServerKind.Member,
         };

@@ -5,7 +5,6 @@ using RedisInfra.Components;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Agents;
 
@@ -103,16 +102,6 @@ public sealed class AgentFaultTests : AgentTest
         await process.WaitForExitAsync(Deadline);
         Assert.Equal((code, code == 0), (process.ExitCode, Directory.Exists($"{Pod.Store}/{folder}")));
         Assert.Single(Directory.GetFiles(Pod.Store, "*", SearchOption.AllDirectories));
-    }
-
-    [Fact]
-    public async Task Describe_NamesARestoreThatHasNotFinished()
-    {
-        await StartAsync();
-
-        await Pod.SendAsync(Deadline, ServerMarker.Restore.Write("a backup"));
-
-        Assert.Equal("a backup", (await Pod.CallAsync(new AgentCall.Describe(), Deadline)).Server!.Restore);
     }
 
     [Fact]
