@@ -83,8 +83,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken)
     {
         var failures = ObjectSchema.For<Configuration>().Check(request.NewInputs).ToList();
-        if (!_environment.AcceptsAnyVersion)
-            failures.AddRange(ProviderRelease.Check(request.NewInputs));
+        if (ProviderRelease.Check(request.NewInputs, _environment.ToolVersion) is { } refusal)
+            failures.Add(new CheckFailure("", $"{refusal}"));
         return Task.FromResult(new CheckResponse { Inputs = request.NewInputs, Failures = failures });
     }
 

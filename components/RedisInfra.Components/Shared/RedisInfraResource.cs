@@ -8,17 +8,16 @@ namespace RedisInfra.Components;
 /// A resource that the provider <c>pulumi-resource-redisinfra</c> implements. This is its only declaration: the
 /// provider takes the type from the name of the class, and inputs and outputs from the attributes.
 /// </summary>
-/// <remarks>
-/// The option Version stays unset. Pulumi reads the version from the package of a program, and stack files always run
-/// with the provider of the command line.
-/// </remarks>
 internal abstract class RedisInfraResource<TSelf, TArgs>(string name, TArgs args, CustomResourceOptions? options)
-    : CustomResource($"redisinfra:index:{typeof(TSelf).Name}", name, args, WithSecrets(options))
+    : CustomResource($"redisinfra:index:{typeof(TSelf).Name}", name, args, WithDefaults(options))
     where TArgs : ResourceArgs
 {
-    private static CustomResourceOptions WithSecrets(CustomResourceOptions? options) => CustomResourceOptions.Merge(
+    private static CustomResourceOptions WithDefaults(CustomResourceOptions? options) => CustomResourceOptions.Merge(
         new CustomResourceOptions
         {
+            // Pulumi can't read these from the package of an inline or a precompiled program.
+            Version = PackageRelease.Version,
+            PluginDownloadURL = PackageRelease.DownloadUrl,
             AdditionalSecretOutputs =
             [
                 .. typeof(TArgs).GetProperties().Concat(typeof(TSelf).GetProperties())

@@ -27,11 +27,6 @@ internal sealed record Project(string Folder)
     public bool RunsOwnProgram =>
         HasOnlyStackFiles || Path.GetFileName(File.Text("runtime", "options", "binary")) == Programs.Stacks;
 
-    /// <summary>
-    /// Whether Pulumi reads the provider's version from the program's packages. It can't for a precompiled program.
-    /// </summary>
-    public bool NamesProviderVersion => !HasOnlyStackFiles && File.Text("runtime", "options", "binary") is null;
-
     /// <summary>The stacks that have a file.</summary>
     public IEnumerable<string> Stacks => !Directory.Exists(StacksFolder) ? []
         : Directory.EnumerateFiles(StacksFolder, "Pulumi.*.yaml")

@@ -41,8 +41,7 @@ internal sealed class StackRun : IDisposable
             _stack = stack with { Cli = stack.Cli with { Folder = _copies.FullName } };
         }
 
-        if (!stack.Project.NamesProviderVersion)
-            SetVariable(ProviderRelease.AnyVersionVariable, "true");
+        SetVariable(ProviderRelease.ToolVariable, ProviderRelease.Version);
         _cleanupLock = TryTakeCleanupLock(stack);
     }
 

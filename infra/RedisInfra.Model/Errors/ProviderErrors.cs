@@ -20,7 +20,7 @@ public static class ProviderErrors
 
     public static readonly DiagnosticDescriptor OtherVersion = new(
         "RI3104",
-        Text: "The provider has another version than the RedisInfra package of the program.",
+        Text: "The provider has another version than the RedisInfra package of the program, or the tool is older.",
         Cause: "The provider could misread what the components declare.",
         Remedy: "Use the same version for both, or remove pulumi-resource-redisinfra from the PATH and from `plugins` "
             + "in Pulumi.yaml, so that Pulumi downloads the matching provider.");

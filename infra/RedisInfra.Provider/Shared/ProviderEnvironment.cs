@@ -18,8 +18,8 @@ internal sealed record ProviderEnvironment(
     /// <summary>Whether an uneven fill causes no update, also with a balance by bytes.</summary>
     public bool IgnoresFill { get; init; }
 
-    /// <summary>Whether the provider also serves an engine that asks for another version.</summary>
-    public bool AcceptsAnyVersion { get; init; }
+    /// <summary>The version of the command line that runs Pulumi; null for plain Pulumi.</summary>
+    public string? ToolVersion { get; init; }
 
     /// <summary>The environment of this machine.</summary>
     public static ProviderEnvironment System(CancellationToken engineGone) =>
@@ -28,7 +28,7 @@ internal sealed record ProviderEnvironment(
             PlanFile = new(
                 Variable(SavedPlan.SaveVariable) ?? DefaultPlanPath.Prepare(), Variable(SavedPlan.FollowVariable)),
             IgnoresFill = Variable(FillSwitch.Variable) is not null,
-            AcceptsAnyVersion = Variable(ProviderRelease.AnyVersionVariable) is not null,
+            ToolVersion = Variable(ProviderRelease.ToolVariable),
         };
 
     public static async Task<IKubeClient> OpenSharedAsync(

@@ -1,6 +1,7 @@
-using System.Reflection;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Components;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -10,35 +11,33 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal static class ProviderRelease
 {
-    /// <summary>
-    /// The command line sets this variable if Pulumi can't read the version of the program's package. Pulumi then asks
-    /// for the version in the state, which says nothing about the program.
-    /// </summary>
-    public const string AnyVersionVariable = "REDISINFRA_ANY_PROVIDER_VERSION";
+    /// <summary>The environment variable in which the command line tells the provider its own version.</summary>
+    public const string ToolVariable = "REDISINFRA_TOOL_VERSION";
 
     private const string VersionKey = "version";
 
-    /// <summary>The version, such as "1.0.0-rc.1", without the commit that a release build appends.</summary>
-    public static string Version { get; } = typeof(ProviderRelease).Assembly
-        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
+    /// <inheritdoc cref="PackageRelease.Version"/>
+    public static string Version => PackageRelease.Version;
 
-    /// <summary>The address from which Pulumi downloads this provider; null if this build isn't published.</summary>
-    public static string? DownloadUrl { get; } = typeof(ProviderRelease).Assembly
-        .GetCustomAttributes<AssemblyMetadataAttribute>()
-        .SingleOrDefault(metadata => metadata.Key == "PluginServer")?.Value;
+    /// <inheritdoc cref="PackageRelease.DownloadUrl"/>
+    public static string? DownloadUrl => PackageRelease.DownloadUrl;
 
-    /// <summary>Refuses a provider configuration that asks for another version.</summary>
-    public static IEnumerable<CheckFailure> Check(PropertyBag configuration)
+    /// <summary>Refuses a program that asks for another provider, or that is newer than the command line.</summary>
+    /// <param name="toolVersion">Null if Pulumi runs without the command line.</param>
+    public static Diagnostic? Check(PropertyBag configuration, string? toolVersion)
     {
-        var needed = configuration.Text(VersionKey)?.TrimStart('v');
-        if (needed is null || needed == Version)
-            yield break;
+        var needed = configuration.Text(VersionKey)?.TrimStart('v') ?? Version;
+        if (toolVersion is not null && NumbersOf(needed) > NumbersOf(toolVersion))
+        {
+            return ProviderErrors.OtherVersion.At(
+                "redisinfra", $"The program uses RedisInfra {needed}, but the tool is version {toolVersion}.",
+                cause: "The tool could miss effects of the update.", remedy: $"Update the tool to {needed} or newer.");
+        }
 
-        var refusal = ProviderErrors.OtherVersion.At(
+        return needed == Version ? null : ProviderErrors.OtherVersion.At(
             "provider redisinfra",
             $"The program uses RedisInfra {needed}, but the provider in {AppContext.BaseDirectory} is version "
                 + $"{Version}.");
-        yield return new CheckFailure("", refusal.ToString());
     }
 
     /// <summary>
@@ -47,4 +46,6 @@ internal static class ProviderRelease
     /// </summary>
     public static DiffResponse Diff(DiffRequest request) =>
         new() { Changes = request.OldOutputs.Text(VersionKey) != request.NewInputs.Text(VersionKey) };
+
+    private static Version NumbersOf(string version) => new(version.Split('-', '+')[0]);
 }

@@ -8,15 +8,15 @@ public sealed class ProjectTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("redisinfra-");
 
     [Theory]
-    [InlineData("dotnet", "shop.csproj", true)]
-    [InlineData("nodejs", "index.ts", true)]
-    [InlineData("dotnet", "Pulumi.dev.yaml", false)]
+    [InlineData("dotnet", "shop.csproj", false)]
+    [InlineData("nodejs", "index.ts", false)]
+    [InlineData("dotnet", "Pulumi.dev.yaml", true)]
     [InlineData("{ name: dotnet, options: { binary: shop.dll } }", "shop.csproj", false)]
-    public void NamesProviderVersion_OnlyIfPulumiCanReadThePackages(string runtime, string file, bool expected)
+    public void RunsOwnProgram_OnlyForStackFiles(string runtime, string file, bool expected)
     {
         File.WriteAllText(Path.Combine(_folder.FullName, file), "");
 
-        Assert.Equal(expected, NewProject($"runtime: {runtime}").NamesProviderVersion);
+        Assert.Equal(expected, NewProject($"runtime: {runtime}").RunsOwnProgram);
     }
 
     [Theory]

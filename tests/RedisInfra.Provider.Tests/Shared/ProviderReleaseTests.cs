@@ -28,8 +28,14 @@ public sealed class ProviderReleaseTests
     }
 
     [Fact]
-    public async Task CheckConfig_VersionThatIsOnlyFromTheState_IsAccepted() =>
-        Assert.Empty(await CheckAsync("0.0.1", acceptsAnyVersion: true));
+    public async Task CheckConfig_ToolOfAnotherVersion_IsOnlyRefusedIfItIsOlder()
+    {
+        var reason = Assert.Single(await CheckAsync(ProviderRelease.Version, toolVersion: "0.0.9")).Reason;
+
+        Assert.Matches($"^RI3104 .* Update the tool to {ProviderRelease.Version} ", reason);
+        Assert.Empty(await CheckAsync(ProviderRelease.Version, toolVersion: ProviderRelease.Version));
+        Assert.Empty(await CheckAsync(ProviderRelease.Version, toolVersion: "100.0.0-rc.1"));
+    }
 
     [Theory]
     [InlineData("1.0.0-rc.1", "1.0.0", true)]
@@ -46,14 +52,14 @@ public sealed class ProviderReleaseTests
         Assert.Empty(diff.Replaces ?? []);
     }
 
-    private static async Task<IList<CheckFailure>> CheckAsync(string? version, bool acceptsAnyVersion = false)
+    private static async Task<IList<CheckFailure>> CheckAsync(string? version, string? toolVersion = null)
     {
         var request = new CheckRequest(s_urn, [], ConfigurationOf(version), []);
-        return (await NewProvider(acceptsAnyVersion).CheckConfig(request, default)).Failures!;
+        return (await NewProvider(toolVersion).CheckConfig(request, default)).Failures!;
     }
 
-    private static RedisInfraProvider NewProvider(bool acceptsAnyVersion = false) =>
-        new(new FakeEngine(), ProviderEnvironment.System(default) with { AcceptsAnyVersion = acceptsAnyVersion });
+    private static RedisInfraProvider NewProvider(string? toolVersion = null) =>
+        new(new FakeEngine(), ProviderEnvironment.System(default) with { ToolVersion = toolVersion });
 
     private static ImmutableDictionary<string, PropertyValue> ConfigurationOf(string? version) =>
         version is null ? [] : ImmutableDictionary<string, PropertyValue>.Empty.Add("version", new(version));
