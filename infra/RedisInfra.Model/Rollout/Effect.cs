@@ -8,6 +8,8 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="Text">What happens. Lines after the first are details.</param>
 public sealed record Effect(EffectKind Kind, string Text)
 {
+    private const string MarkerStart = " [effect: ";
+
     /// <summary>A kind as on the command line: "data-loss".</summary>
     public static string WordOf(EffectKind kind) =>
         kind == EffectKind.DataLoss ? "data-loss" : $"{kind}".ToLowerInvariant();
@@ -23,11 +25,13 @@ public sealed record Effect(EffectKind Kind, string Text)
                 return new Effect(kind, firstLine[..^marker.Length]);
         }
 
-        return null;
+        // A newer provider may report a kind that this version doesn't have.
+        var hasMarker = firstLine.Contains(MarkerStart, StringComparison.Ordinal) && firstLine.EndsWith(']');
+        return hasMarker ? new Effect(EffectKind.Unknown, firstLine) : null;
     }
 
     /// <summary>The message, with the marker at the end of its first line.</summary>
     public override string ToString() => Text.Insert(Text.Split('\n')[0].Length, MarkerOf(Kind));
 
-    private static string MarkerOf(EffectKind kind) => $" [effect: {WordOf(kind)}]";
+    private static string MarkerOf(EffectKind kind) => $"{MarkerStart}{WordOf(kind)}]";
 }

@@ -20,7 +20,12 @@ public sealed record SavedPlan(string Stack, ImmutableSortedDictionary<string, s
     /// <summary>The environment variable with the file whose plans previews and updates follow.</summary>
     public const string FollowVariable = "REDISINFRA_PLAN";
 
+    private const int CurrentFormat = 1;
+
     private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
+
+    /// <summary>The format number. It also covers the keys and the values of <see cref="Plans"/>.</summary>
+    public int Format { get; init; } = CurrentFormat;
 
     /// <summary>The digest of the stack's configuration; null if plain Pulumi has made the file.</summary>
     public string? Configuration { get; init; }
@@ -42,12 +47,13 @@ public sealed record SavedPlan(string Stack, ImmutableSortedDictionary<string, s
     {
         try
         {
-            return SpecJson.Read<SavedPlan>(JsonNode.Parse(readText(path)));
+            var plan = SpecJson.Read<SavedPlan>(JsonNode.Parse(readText(path)));
+            return plan.Format == CurrentFormat ? plan : throw new JsonException();
         }
         catch (JsonException)
         {
             throw new DiagnosticException(
-                ServerErrors.PlanUnusable.At(path, "The file is damaged, or isn't a plan of RedisInfra."));
+                ServerErrors.PlanUnusable.At(path, "The file is damaged, or isn't a plan of this RedisInfra version."));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

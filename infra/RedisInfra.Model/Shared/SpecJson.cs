@@ -20,6 +20,7 @@ public static class SpecJson
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { KeepOnlyData } },
     };
@@ -28,9 +29,12 @@ public static class SpecJson
     public static JsonElement Write<T>(T record) => JsonSerializer.SerializeToElement(record, s_options);
 
     /// <summary>Reads a record, or a plain value.</summary>
-    /// <exception cref="JsonException">A value has the wrong type, or a required one is missing.</exception>
-    public static T Read<T>(JsonNode? json) =>
-        json.Deserialize<T>(s_options) ?? throw new JsonException("The value is missing.");
+    /// <exception cref="JsonException">A property is unknown, malformed, or required and missing.</exception>
+    public static T Read<T>(JsonNode? json) => (T)Read(json, typeof(T));
+
+    /// <inheritdoc cref="Read{T}"/>
+    public static object Read(JsonNode? json, Type type) =>
+        json.Deserialize(type, s_options) ?? throw new JsonException("The value is missing.");
 
     private static void KeepOnlyData(JsonTypeInfo type)
     {

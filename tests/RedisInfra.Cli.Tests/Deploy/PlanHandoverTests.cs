@@ -43,6 +43,9 @@ public sealed class PlanHandoverTests
     [InlineData("")]
     [InlineData("null")]
     [InlineData("""{"manifest": {}, "resourcePlans": {}}""")]
+    [InlineData("""{"stack": "s", "plans": {}, "format": 2}""")]
+    [InlineData("""{"stack": "s", "plans": {}, "limits": 1}""")]
+    [InlineData("""{"stack": "s", "pla""")]
     public void Read_NoPlan_IsRefused(string text) => Assert.Contains(
         "RI3312 file: The file is damaged",
         Assert.Throws<DiagnosticException>(() => SavedPlan.Read("file", _ => text)).Message);
