@@ -31,7 +31,7 @@ internal sealed class PreflightBuilder
             Pods = $"{Labels.Instance}={scope.Name}",
             PodLabels = args.Pod.Labels,
             IsNamespaceDeclared = IsNamespaceDeclared(args.Namespace ?? "", options),
-            Immutable = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
+            Immutable = { [ImmutableKeys.Name] = scope.Name, [ImmutableKeys.Namespace] = scope.Namespace },
         };
         Nfs = new NfsCheckBuilder(scope, Needs);
         Require(PublishedRoles.Role);
@@ -85,9 +85,10 @@ internal sealed class PreflightBuilder
     /// <summary>Adds the storage, which can't change later, and the storage class of its PVCs.</summary>
     /// <param name="prefix">The text before "Storage" in the argument's path.</param>
     /// <param name="storage">The storage.</param>
-    public void AddStorage(string prefix, RedisStorage storage)
+    /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
+    public void AddStorage(string prefix, RedisStorage storage, string key = ImmutableKeys.Storage)
     {
-        Needs.Immutable.Add($"{prefix}Storage", Format(storage));
+        Needs.Immutable.Add(key, Format(storage));
         if (storage is not RedisStorage.Claims pvcs)
             return;
 
@@ -185,7 +186,7 @@ internal sealed class PreflightBuilder
             .Apply(values => new PodToleration(values.Item1, values.Item2, values.Item3));
     }
 
-    /// <summary>The storage as the preflight records it, to refuse a later change.</summary>
+    /// <summary>The storage as the preflight records it. Other words would count as another storage.</summary>
     private static Input<string> Format(RedisStorage storage) => storage switch
     {
         RedisStorage.Claims => "claims",

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -20,7 +21,7 @@ internal static class RedisSentinelPreflight
         var layout = scope.Layout;
         var preflight = new PreflightBuilder(scope, options);
         preflight.Needs.Service = scope.Spec.HasProxies ? layout.WriteName : layout.SentinelName;
-        preflight.Needs.Immutable.Add(nameof(args.MasterName), layout.MasterName);
+        preflight.Needs.Immutable.Add(ImmutableKeys.MasterName, layout.MasterName);
         preflight.Needs.ClusterDomain = args.ClusterDomain;
         preflight.Needs.MonitoringNamespace = args.Monitoring?.Namespace;
         AddServers(preflight, scope);

@@ -1,5 +1,7 @@
 using Pulumi;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -19,8 +21,9 @@ internal static class RedisStandalonePreflight
         preflight.AddGroup(new(GroupKind.SingleServers, scope.Name, Shards: 1, Copies: 1));
 
         // Each kind of workload uses its own folder on the volume.
+        var workload = args.Workload == RedisStandaloneWorkload.StatefulSet ? Kinds.StatefulSet : Kinds.Deployment;
         if (args.Storage is not RedisStorage.Ephemeral)
-            preflight.Needs.Immutable.Add("Workload", args.Workload.ToString());
+            preflight.Needs.Immutable.Add(ImmutableKeys.Workload, workload);
         if (args.Workload == RedisStandaloneWorkload.StatefulSet)
             preflight.AddStatefulSet(scope.Name, pods: 1);
         preflight.AddCertificate(args.Tls, scope.Spec.ServiceName);

@@ -28,18 +28,18 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     /// <param name="pool">
     /// For a pool: the first part of the names of its pods, and the <see cref="FolderGuard.Group"/> of each workload.
     /// </param>
+    /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
     public void AddStorage(
         string prefix, RedisStorage storage, IEnumerable<string> folders, RedisResourcesArgs resources,
-        (string Name, IEnumerable<string> Groups)? pool = null)
+        (string Name, IEnumerable<string> Groups)? pool = null, string key = ImmutableKeys.Storage)
     {
         if (storage is not RedisStorage.Nfs nfs)
             return;
 
-        var argument = $"{prefix}Storage";
-        Add(argument, nfs, folders);
+        Add($"{prefix}Storage", nfs, folders);
         _resources ??= resources;
         var (name, groups) = pool ?? (scope.Name, [scope.Name]);
-        var use = new NfsUse(argument, $"{name}-", [.. groups.Select(group => new FolderGuard(group).SecretName)]);
+        var use = new NfsUse(key, $"{name}-", [.. groups.Select(group => new FolderGuard(group).SecretName)]);
         needs.Nfs ??= new();
         needs.Nfs.Add(SpecJson.Write(use));
     }

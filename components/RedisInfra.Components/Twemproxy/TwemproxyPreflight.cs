@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -37,7 +38,7 @@ internal static class TwemproxyPreflight
     {
         var spec = ring.Spec;
         var placement = scope.PlacementOf(Labels.Selector(scope.Name, pool: spec.Name));
-        preflight.AddStorage(RingValidation.Prefix(spec.Name), spec.Storage);
+        preflight.AddStorage(RingValidation.Prefix(spec.Name), spec.Storage, ImmutableKeys.StorageOf(spec.Name));
         AddFolders(preflight.Nfs, scope, ring);
         preflight.AddPlacement($"shards of pool \"{spec.Name}\"", spec.Shards, placement);
         if (!ring.HasReplicas)
@@ -65,6 +66,6 @@ internal static class TwemproxyPreflight
         var groups = ring.HasReplicas ? shards : [ring.WorkloadName];
         nfs.AddStorage(
             RingValidation.Prefix(ring.Spec.Name), ring.Spec.Storage, folders, scope.ArgsOf(ring).Resources,
-            (ring.WorkloadName, groups));
+            (ring.WorkloadName, groups), ImmutableKeys.StorageOf(ring.Spec.Name));
     }
 }

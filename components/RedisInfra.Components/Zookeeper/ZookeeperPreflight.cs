@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -16,12 +17,12 @@ internal static class ZookeeperPreflight
         preflight.AddSelectors(scope.Selector);
         preflight.AddImage("Image", args.Image);
         preflight.AddStorage("", spec.Storage);
-        preflight.AddStorage("Log", spec.LogStorage);
+        preflight.AddStorage("Log", spec.LogStorage, ImmutableKeys.LogStorage);
         preflight.Nfs.AddStorage("", spec.Storage, spec.Pods, args.Resources);
         var logFolders = spec.Pods.Select(pod => pod + ZookeeperScope.LogFolderSuffix);
-        preflight.Nfs.AddStorage("Log", spec.LogStorage, logFolders, args.Resources);
+        preflight.Nfs.AddStorage("Log", spec.LogStorage, logFolders, args.Resources, key: ImmutableKeys.LogStorage);
         // The domain can't change, because servers know each other by their DNS names.
-        preflight.Needs.Immutable.Add("ClusterDomain", args.ClusterDomain);
+        preflight.Needs.Immutable.Add(ImmutableKeys.ClusterDomain, args.ClusterDomain);
 
         preflight.AddService("Service", args.Service, scope.Name);
         foreach (var (ordinal, port) in spec.ServerNodePorts.Index())

@@ -40,7 +40,7 @@ public record PreflightSpec
     /// <summary>The images, whose names are checked.</summary>
     public ImmutableArray<ImageNeed> Images { get; init; } = [];
 
-    /// <summary>The values that can't change because data would be left behind, by the component's argument.</summary>
+    /// <summary>The values that can't change because data would stay behind, by <see cref="ImmutableKeys"/>.</summary>
     public ImmutableDictionary<string, string> Immutable { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>

@@ -83,12 +83,12 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             return changed;
 
         // Pods that have never been ready count, too, because they would keep their PVCs from being replaced.
-        var moved = recorded.Nfs.Where(use => PreflightRules.IsChanged(use.Argument, recorded, needs)).ToList();
+        var moved = recorded.Nfs.Where(use => PreflightRules.IsChanged(use.Key, recorded, needs)).ToList();
         if (moved.Count > 0)
         {
             if (!await FailedCreation.AreUnusedAsync(environment, settings, recorded, moved, cancellationToken))
                 return changed;
-            var others = recorded.Immutable.RemoveRange(moved.Select(use => use.Argument));
+            var others = recorded.Immutable.RemoveRange(moved.Select(use => use.Key));
             changed = [.. PreflightRules.Changed(subject, recorded with { Immutable = others }, needs)];
             if (changed.Count == 0)
                 return [];

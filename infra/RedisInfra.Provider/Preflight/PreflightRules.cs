@@ -37,11 +37,11 @@ internal static class PreflightRules
 
             var deployed = old.Immutable[argument];
             var declared = needs.Immutable[argument];
-            var cause = argument == "MasterName"
+            var cause = argument == ImmutableKeys.MasterName
                 ? "Sentinels with different names for the master can't agree on a failover."
                 : "The data would stay behind, and all pods would start without it.";
-            var staysOnNfs = old.Nfs.Any(use => use.Argument == argument)
-                && needs.Nfs.Any(use => use.Argument == argument);
+            var staysOnNfs = old.Nfs.Any(use => use.Key == argument)
+                && needs.Nfs.Any(use => use.Key == argument);
             var otherWay = staysOnNfs ? DestructiveAdvice.ChangeExport() : DestructiveAdvice.DestroyDeployment();
             yield return StorageErrors.ImmutableSetting.At(
                 subject, $"{argument} would change from {deployed} to {declared}.", cause,

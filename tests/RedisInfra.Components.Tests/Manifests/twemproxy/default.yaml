@@ -13,7 +13,7 @@ metadata:
     redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
-      Pools["main"].Storage: claims
+      Storage of main: claims
   labels: {app.kubernetes.io/component: mark, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Credentials cache-access
@@ -438,7 +438,7 @@ spec:
   - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
   - {name: 'docker.io/library/redis:8.8.2', argument: Image}
   - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
-  immutable: {Name: cache, Namespace: default, 'Pools["main"].Storage': claims}
+  immutable: {Name: cache, Namespace: default, Storage of main: claims}
   isNamespaceDeclared: false
   nodePorts: []
   places: []
