@@ -95,11 +95,22 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task<ConfigureResponse> Configure(ConfigureRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new ConfigureResponse { AcceptSecrets = true, AcceptOutputs = true, SupportsPreview = true });
 
-    public override Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken) =>
-        ResourceFor(request.Type).CheckAsync(request, cancellationToken);
+    public override async Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken)
+    {
+        var isNew = request.OldInputs.IsEmpty;
+        if (!isNew && StateFormat.Check(request.Name, request.Type, request.OldInputs) is { } refusal)
+            return new CheckResponse { Inputs = request.NewInputs, Failures = [new CheckFailure("", $"{refusal}")] };
 
-    public override Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken) =>
-        _guard.DiffAsync(request, () => DiffAsync(request, cancellationToken), cancellationToken);
+        var response = await ResourceFor(request.Type).CheckAsync(request, cancellationToken);
+        response.Inputs = StateFormat.Stamp(response.Inputs!);
+        return response;
+    }
+
+    public override Task<DiffResponse> Diff(DiffRequest request, CancellationToken cancellationToken)
+    {
+        StateFormat.Require(request.Name, request.Type, request.OldInputs);
+        return _guard.DiffAsync(request, () => DiffAsync(request, cancellationToken), cancellationToken);
+    }
 
     public override async Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken)
     {
@@ -113,6 +124,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
     {
+        StateFormat.Require(request.Name, request.Type, request.OldInputs);
         UpdateResponse response = new();
         await _guard.ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
@@ -121,13 +133,21 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         return response;
     }
 
-    public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken) =>
-        _guard.ReadAsync(
+    public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken)
+    {
+        var isImport = request.Inputs.IsEmpty && request.Outputs.IsEmpty;
+        if (!isImport)
+            StateFormat.Require(request.Name, request.Type, request.Inputs);
+        return _guard.ReadAsync(
             request, () => ResourceFor(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
+    }
 
-    public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
-        _guard.DeleteAsync(
+    public override Task Delete(DeleteRequest request, CancellationToken cancellationToken)
+    {
+        StateFormat.Require(request.Name, request.Type, request.OldInputs);
+        return _guard.DeleteAsync(
             request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+    }
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
     private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)

@@ -106,7 +106,7 @@ internal static class PulumiCommands
             // A stack that has only a file can be configured before its first update.
             if (stack is not null)
             {
-                await stack.ReadAsync(mayCreate: verb == "config", [], cancellationToken);
+                await stack.ExportAsync(mayCreate: verb == "config", [], cancellationToken);
                 options = stack.Option;
             }
 

@@ -1,6 +1,11 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Pulumi.Experimental;
+using RedisInfra.Cli.Previews;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deployed;
 
@@ -33,6 +38,27 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
             .Select(operation => (string?)operation["resource"]?["urn"]).ToHashSet();
         var current = Entries(state, "resources").Where(entry => entry["delete"] is null);
         return [.. current.Select(entry => Read(entry, pending.Contains((string?)entry["urn"])))];
+    }
+
+    /// <summary>
+    /// Reads all resources of our provider. The provider refuses an unreadable resource too, but only when Pulumi gets
+    /// to that resource, and by then others may have changed.
+    /// </summary>
+    /// <exception cref="DiagnosticException">RI5003: this version can't read a resource.</exception>
+    public static void RequireReadable(JsonNode state)
+    {
+        foreach (var entry in Entries(state, "resources").Where(entry => (bool?)entry["custom"] is true))
+        {
+            var type = $"{entry["type"]}";
+            if (!type.StartsWith(PlannedStep.OwnTypePrefix, StringComparison.Ordinal))
+                continue;
+
+            // Only the provider can check an input that is encrypted.
+            var inputs = (Reveal(entry["inputs"]) as JsonObject ?? []).ToImmutableDictionary(
+                input => input.Key,
+                input => HasSecret(input.Value) ? PropertyValue.Computed : InputValues.Write(input.Value));
+            StateFormat.Require(PlannedStep.NameIn($"{entry["urn"]}"), type, inputs);
+        }
     }
 
     /// <summary>Whether two exports have the same resources and operations. Their timestamps may differ.</summary>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -54,11 +55,20 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
                 + "creates a stack."));
     }
 
+    /// <summary>Exports the state for a command that needs to understand it.</summary>
+    /// <exception cref="DiagnosticException">RI5003, and the errors of <see cref="ExportAsync"/>.</exception>
+    public async Task<JsonNode> ReadAsync(bool mayCreate, string[] options, CancellationToken cancellationToken)
+    {
+        var state = await ExportAsync(mayCreate, options, cancellationToken);
+        StateResource.RequireReadable(state);
+        return state;
+    }
+
     /// <summary>Reads the state, as <c>pulumi stack export</c> prints it.</summary>
     /// <param name="mayCreate">Whether a stack that has only a file is created.</param>
     /// <param name="options">Options of that command.</param>
     /// <exception cref="DiagnosticException">RI6025: there is no such stack. RI6023: it can't be read.</exception>
-    public async Task<JsonNode> ReadAsync(bool mayCreate, string[] options, CancellationToken cancellationToken)
+    public async Task<JsonNode> ExportAsync(bool mayCreate, string[] options, CancellationToken cancellationToken)
     {
         var export = await Cli.ReadAsync(["stack", "export", .. options, .. Option], cancellationToken);
         if (export.Succeeded || !export.Errors.Contains("no stack named", StringComparison.Ordinal))

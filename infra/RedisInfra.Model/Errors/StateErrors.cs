@@ -27,7 +27,7 @@ public static class StateErrors
 
     public static readonly DiagnosticDescriptor Unreadable = new(
         "RI5003",
-        Text: "The state of the stack doesn't say how this deployment was declared. Nothing was changed.",
+        Text: "A resource in the state of the stack is damaged, or needs a newer version of RedisInfra.",
         Cause: "Without the old declaration, a change that would lose data can't be recognized.",
         Remedy: "Use the version of RedisInfra that has written the state, or adopt the deployment with a new state: "
             + "see docs/how-to/lost-state.md.");

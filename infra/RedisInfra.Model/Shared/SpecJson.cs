@@ -14,7 +14,8 @@ public static class SpecJson
     /// <summary>The name of the input that holds a resource's record.</summary>
     public const string InputName = "spec";
 
-    private static readonly JsonSerializerOptions s_options = new()
+    /// <summary>The options of the serializer.</summary>
+    public static JsonSerializerOptions Options { get; } = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
@@ -26,7 +27,7 @@ public static class SpecJson
     };
 
     /// <summary>Writes a record. Nulls and computed properties are left out.</summary>
-    public static JsonElement Write<T>(T record) => JsonSerializer.SerializeToElement(record, s_options);
+    public static JsonElement Write<T>(T record) => JsonSerializer.SerializeToElement(record, Options);
 
     /// <summary>Reads a record, or a plain value.</summary>
     /// <exception cref="JsonException">A property is unknown, malformed, or required and missing.</exception>
@@ -34,7 +35,7 @@ public static class SpecJson
 
     /// <inheritdoc cref="Read{T}"/>
     public static object Read(JsonNode? json, Type type) =>
-        json.Deserialize(type, s_options) ?? throw new JsonException("The value is missing.");
+        json.Deserialize(type, Options) ?? throw new JsonException("The value is missing.");
 
     private static void KeepOnlyData(JsonTypeInfo type)
     {

@@ -78,7 +78,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var unchanged = await base.ReadAsync(request, cancellationToken);
-        if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.CreatedObjects.Any())
+        var inputs = Require(InputsIn(request.Outputs));
+        if (!inputs.CreatedObjects.Any())
             return unchanged;
         var gone = new List<KubeObjectRef>();
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
@@ -109,7 +110,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// <summary>Objects of a kind that isn't served any more were deleted together with the kind.</summary>
     public override async Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken)
     {
-        if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.CreatedObjects.Any())
+        var inputs = Require(InputsIn(request.OldOutputs));
+        if (!inputs.CreatedObjects.Any())
             return;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         foreach (var declared in inputs.CreatedObjects.Reverse())
@@ -211,5 +213,5 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             inputs.Where, $"{declared.DisplayName} couldn't be {verb}: {why}."));
 
     private ImmutableArray<KubeObjectRef> CreatedIn(PropertyBag outputs) =>
-        [.. Read(InputsIn(outputs))?.CreatedObjects ?? []];
+        outputs.IsEmpty ? [] : [.. Require(InputsIn(outputs)).CreatedObjects];
 }

@@ -29,7 +29,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
     /// <summary>Kubernetes deletes nothing on an NFS server, so the message says where the files are.</summary>
     public override async Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken)
     {
-        var subject = Read(OldOf(request.OldInputs, request.OldOutputs))?.Spec.Subject ?? "the deployment";
+        var subject = Require(request.OldInputs).Spec.Subject;
         var folders = request.OldOutputs.Read<string[]>(FoldersName) ?? [];
         var doubtful = folders.Intersect(request.OldOutputs.Read<string[]>(ForeignName) ?? []).ToList();
         var own = folders.Except(doubtful).ToList();

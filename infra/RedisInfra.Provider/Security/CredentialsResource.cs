@@ -28,7 +28,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
 
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
-        var inputs = Require(OldOf(request.Inputs, request.Outputs));
+        var inputs = Require(request.Inputs);
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         if (await client.GetAsync(inputs.Secret, cancellationToken) is null)
             return new ReadResponse { Id = "" };

@@ -17,12 +17,14 @@ internal static class InputValues
     /// <param name="bag">The inputs or outputs.</param>
     /// <param name="name">The name of the input, or of its property in the arguments.</param>
     /// <exception cref="DiagnosticException">The value is malformed.</exception>
-    public static T? Read<T>(this PropertyBag bag, string name)
+    public static T? Read<T>(this PropertyBag bag, string name) =>
+        bag.Read(name, typeof(T)) is T value ? value : default;
+
+    /// <inheritdoc cref="Read{T}"/>
+    public static object? Read(this PropertyBag bag, string name, Type type)
     {
         var value = bag.Find(KeyOf(name));
-        if (value is null || PropertyValues.HasUnknown(value))
-            return default;
-        return bag.Require<T>(name);
+        return value is null || PropertyValues.HasUnknown(value) ? null : Require(bag, name, type);
     }
 
     /// <summary>
@@ -38,12 +40,22 @@ internal static class InputValues
 
     /// <summary>Reads one input or output that must be set and known.</summary>
     /// <exception cref="DiagnosticException">The value is absent or malformed.</exception>
-    public static T Require<T>(this PropertyBag bag, string name)
+    public static T Require<T>(this PropertyBag bag, string name) => (T)Require(bag, name, typeof(T));
+
+    /// <summary>Converts a record, a list or a plain value to a property value.</summary>
+    public static PropertyValue Write<T>(T value) => FromJson(SpecJson.Write(value));
+
+    public static DiagnosticException Invalid(string name, string reason) => new(Finding(name, reason));
+
+    public static Diagnostic Finding(string name, string reason) =>
+        ProviderErrors.InvalidInput.At($"input \"{name}\"", "The provider can't read this input.", cause: reason);
+
+    private static object Require(PropertyBag bag, string name, Type type)
     {
         var key = KeyOf(name);
         try
         {
-            return SpecJson.Read<T>(ToJson(bag.Find(key) ?? PropertyValue.Null));
+            return SpecJson.Read(ToJson(bag.Find(key) ?? PropertyValue.Null), type);
         }
         catch (JsonException exception)
         {
@@ -51,12 +63,6 @@ internal static class InputValues
             throw Invalid(key, exception.Message);
         }
     }
-
-    /// <summary>Converts a record, a list or a plain value to a property value.</summary>
-    public static PropertyValue Write<T>(T value) => FromJson(SpecJson.Write(value));
-
-    public static DiagnosticException Invalid(string name, string reason) =>
-        new(ProviderErrors.InvalidInput.At($"input \"{name}\"", $"The provider can't read this input. {reason}"));
 
     /// <summary>The engine's key for a property of the arguments. A key is returned as it is.</summary>
     private static string KeyOf(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);

@@ -3,6 +3,7 @@ using System.Reflection;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Components;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -20,6 +21,9 @@ internal sealed class ObjectSchema
 
     /// <summary>The type of a resource.</summary>
     public string Token => $"redisinfra:index:{_type.Name}";
+
+    /// <summary>The class that declares the inputs.</summary>
+    public Type ArgsType => _type.BaseType!.GenericTypeArguments is [_, var args] ? args : _type;
 
     public IEnumerable<string> Inputs => Members.Select(member => member.Name);
 
@@ -44,23 +48,33 @@ internal sealed class ObjectSchema
     /// <typeparam name="T">A <see cref="RedisInfraResource{TSelf,TArgs}"/>, or arguments.</typeparam>
     public static ObjectSchema For<T>() => For(typeof(T));
 
+    /// <summary>The schema of a type of resource; null if this version has no such resource.</summary>
+    public static ObjectSchema? Find(string token)
+    {
+        var type = typeof(RedisCluster).Assembly.GetType($"{typeof(RedisCluster).Namespace}.{token.Split(':')[^1]}");
+        return type is not null && type.IsSubclassOf(typeof(CustomResource)) ? For(type) : null;
+    }
+
+    /// <inheritdoc cref="FindMismatches"/>
+    public IEnumerable<CheckFailure> Check(PropertyBag bag) =>
+        FindMismatches(bag).Select(mismatch => new CheckFailure("", $"{mismatch}"));
+
     /// <summary>Finds inputs that don't exist, and required inputs that are missing.</summary>
-    public IEnumerable<CheckFailure> Check(PropertyBag bag)
+    public IEnumerable<Diagnostic> FindMismatches(PropertyBag bag)
     {
         // The engine adds properties of its own to inputs, such as __defaults.
         var foreign = bag.Keys.Except(Inputs).Where(name => !name.StartsWith("__", StringComparison.Ordinal));
-        foreach (var name in foreign.Order(StringComparer.Ordinal))
-            yield return new("", InputValues.Invalid(name, "There is no input with this name.").Message);
+        foreach (var name in foreign.Where(name => !bag[name].IsNull).Order(StringComparer.Ordinal))
+            yield return InputValues.Finding(name, "There is no input with this name.");
         foreach (var member in Members.Where(member => member.IsRequired && bag.Find(member.Name) is null))
-            yield return new("", InputValues.Invalid(member.Name, "The value is missing.").Message);
+            yield return InputValues.Finding(member.Name, "The value is missing.");
     }
 
     private static ObjectSchema For(Type type) => s_known.GetOrAdd(type, type => new(type));
 
     private IEnumerable<(string Name, bool IsRequired, MemberInfo Member)> ReadMembers()
     {
-        var argsType = _type.BaseType!.GenericTypeArguments is [_, var args] ? args : _type;
-        var members = argsType.GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance);
+        var members = ArgsType.GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance);
         foreach (var member in members)
         {
             foreach (var input in member.CustomAttributes.Where(data => data.AttributeType == typeof(InputAttribute)))

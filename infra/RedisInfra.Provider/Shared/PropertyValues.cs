@@ -74,9 +74,8 @@ internal static class PropertyValues
     public static PropertyValue? Find(this PropertyBag bag, string name) =>
         bag.TryGetValue(name, out var value) && !value.IsNull ? value : null;
 
-    /// <summary>The property's text, or null when it has none.</summary>
-    public static string? Text(this PropertyBag bag, string name) =>
-        bag.Find(name) is { } value && value.TryGetString(out var text) ? text : null;
+    /// <summary>The property's string; null if it is absent or not known yet. Any other value throws.</summary>
+    public static string? Text(this PropertyBag bag, string name) => bag.Read<string>(name);
 
     public static PropertyValue List(IEnumerable<PropertyValue> items) => new([.. items]);
 

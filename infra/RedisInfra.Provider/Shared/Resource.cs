@@ -1,8 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -70,15 +68,6 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
     public async Task<CheckResponse> CheckAsync(CheckRequest request, CancellationToken cancellationToken)
     {
-        // No resource is created without a spec, so such a state was written by another version, or edited by hand.
-        var lacksOldSpec = !request.OldInputs.IsEmpty && !request.OldInputs.ContainsKey(SpecJson.InputName);
-        if (lacksOldSpec)
-        {
-            var resourceName = request.Urn.ToString().Split("::")[^1];
-            var refusal = new CheckFailure("", StateErrors.Unreadable.At(resourceName).ToString());
-            return new CheckResponse { Inputs = request.NewInputs, Failures = [refusal] };
-        }
-
         var failures = new List<CheckFailure>();
         var inputs = Read(request.NewInputs, failures);
         var checkedInputs = await CheckAsync(request, inputs, failures, cancellationToken);
@@ -105,7 +94,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     public async Task<UpdateResponse> UpdateAsync(UpdateRequest request, CancellationToken cancellationToken)
     {
         var (_, outputs) = await ApplyAsync(
-            request.Urn, request.NewInputs, OldOf(request.OldInputs, request.OldOutputs), request.OldOutputs,
+            request.Urn, request.NewInputs, request.OldInputs, request.OldOutputs,
             request.Timeout, request.Preview, cancellationToken);
         return new UpdateResponse { Outputs = outputs };
     }
@@ -120,9 +109,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         });
 
     public virtual Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken) =>
-        Read(OldOf(request.OldInputs, request.OldOutputs)) is { } inputs
-            ? RemoveAsync(request.Urn, inputs, cancellationToken)
-            : Task.CompletedTask;
+        RemoveAsync(request.Urn, Require(request.OldInputs), cancellationToken);
 
     public async Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken) =>
         Read(request.NewInputs) is { } inputs && await HasDriftedAsync(request, inputs, cancellationToken);
@@ -179,12 +166,9 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         return outputs;
     }
 
-    /// <summary>The old inputs. If the engine doesn't send them, they are taken from the old outputs.</summary>
-    protected PropertyBag OldOf(PropertyBag inputs, PropertyBag outputs) => inputs.IsEmpty ? InputsIn(outputs) : inputs;
-
     /// <summary>The old inputs that a diff compares with. See <see cref="ForcedUpdate"/>.</summary>
-    protected PropertyBag BaselineOf(DiffRequest request) =>
-        ForcedUpdate.Baseline(OldOf(request.OldInputs, request.OldOutputs), request.NewInputs);
+    protected static PropertyBag BaselineOf(DiffRequest request) =>
+        ForcedUpdate.Baseline(request.OldInputs, request.NewInputs);
 
     protected PropertyBag InputsIn(PropertyBag outputs) =>
         outputs.RemoveRange(outputs.Keys.Except(Schema.Inputs));
@@ -194,7 +178,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         CancellationToken cancellationToken)
     {
         var inputs = preview ? Read(bag, other: oldBag) : Require(bag, oldBag);
-        var old = oldBag.IsEmpty ? null : Read(oldBag, other: bag);
+        var old = oldBag.IsEmpty ? null : Require(oldBag, other: bag);
         var outputs = OutputsOf(bag, inputs);
         if (inputs is null)
         {

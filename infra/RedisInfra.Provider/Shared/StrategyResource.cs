@@ -36,9 +36,8 @@ internal sealed class StrategyResource(params IReadOnlyList<IStrategy> strategie
         return StrategyFor(request.Inputs).ReadAsync(request, cancellationToken);
     }
 
-    /// <summary>The outputs contain the inputs, and not every engine sends the old inputs.</summary>
     public Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken) =>
-        StrategyFor(request.OldOutputs).DeleteAsync(request, cancellationToken);
+        StrategyFor(request.OldInputs).DeleteAsync(request, cancellationToken);
 
     public Task<bool> HasDriftedAsync(DiffRequest request, CancellationToken cancellationToken) =>
         StrategyFor(request.NewInputs).HasDriftedAsync(request, cancellationToken);

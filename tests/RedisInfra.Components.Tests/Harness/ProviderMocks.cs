@@ -10,7 +10,10 @@ using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pul
 namespace RedisInfra.Components.Tests.Harness;
 
 /// <summary>A resource as its last update has left it.</summary>
-internal sealed record ResourceState(Urn Urn, PropertyBag Inputs, PropertyBag Outputs);
+internal sealed record ResourceState(Urn Urn, PropertyBag Inputs, PropertyBag Outputs)
+{
+    public string Type => $"{Urn}".Split("::")[2];
+}
 
 /// <summary>
 /// Passes the resources of one run to the real provider. The SDK registers a resource after its dependencies, so no
@@ -103,15 +106,15 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
         return update.Outputs;
     }
 
-    private static Urn UrnOf(MockResourceArgs args) => new($"urn:pulumi:dev::shop::{args.Type}::{args.Name}");
+    public static Urn UrnOf(MockResourceArgs args) => new($"urn:pulumi:dev::shop::{args.Type}::{args.Name}");
 
-    private static PropertyBag ToBag(object map)
+    public static PropertyBag ToBag(object map)
     {
         Assert.True(InputValues.Write(FakeKubernetes.ToJson(map)).TryGetMap(out var bag));
         return bag;
     }
 
-    private static object? ToPlain(PropertyValue value) => value.Match<object?>(
+    public static object? ToPlain(PropertyValue value) => value.Match<object?>(
         () => null,
         flag => flag,
         number => number,

@@ -159,7 +159,10 @@ public sealed class NfsCheckTests
     }
 
     private Task DeleteAsync() => _cluster.Provider(_engine).Delete(
-        new DeleteRequest(s_urn, "prod/cache", _state, TimeSpan.Zero, _state), default);
+        new DeleteRequest(s_urn, "prod/cache", _state, TimeSpan.Zero, OldInputs()), default);
+
+    private ImmutableDictionary<string, PropertyValue> OldInputs() =>
+        _state.RemoveRange(["folders", "foreignFolders", "clusterIdentity"]);
 
     private static DeclaredExport Export(int members) => new("Storage", "nfs", "/export", "1Gi")
     {
@@ -170,10 +173,12 @@ public sealed class NfsCheckTests
     {
         var inputs = Bags.Declare(new NfsCheckSpec("cache", export is null ? [] : [export]), Bags.Deployment())
             .SetItem("template", InputValues.Write(JsonNode.Parse(Template)));
-        var oldInputs = _state.RemoveRange(["folders", "foreignFolders", "clusterIdentity"]);
-        var response = await _cluster.Provider(_engine).Update(
-            new UpdateRequest(s_urn, "prod/cache", _state, inputs, TimeSpan.Zero, [], preview, oldInputs), default);
-        _state = response.Outputs!.ToImmutableDictionary();
+        var provider = _cluster.Provider(_engine);
+        var update = new UpdateRequest(s_urn, "prod/cache", _state, inputs, TimeSpan.Zero, [], preview, OldInputs());
+        var outputs = _state.IsEmpty
+            ? (await provider.Create(new(s_urn, inputs, TimeSpan.Zero, preview), default)).Outputs
+            : (await provider.Update(update, default)).Outputs;
+        _state = outputs!.ToImmutableDictionary();
     }
 
     private KubeException? RunPod(JsonObject pod)

@@ -107,6 +107,10 @@ public sealed class GeneratedValuesTests
         (await (provider ?? _cluster.Provider(new())).Create(new(UrnOf(type), inputs, TimeSpan.Zero, false), default))
             .Outputs!.ToImmutableDictionary();
 
-    private Task DeleteAsync(string type, Bag state, RedisInfraProvider? provider = null) =>
-        (provider ?? _cluster.Provider(new())).Delete(new(UrnOf(type), "id", state, TimeSpan.Zero, []), default);
+    private Task DeleteAsync(string type, Bag state, RedisInfraProvider? provider = null)
+    {
+        var inputs = state.RemoveRange(state.Keys.Except(Inputs(type).Keys));
+        provider ??= _cluster.Provider(new());
+        return provider.Delete(new(UrnOf(type), "id", state, TimeSpan.Zero, inputs), default);
+    }
 }

@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using Pulumi.Experimental;
+using RedisInfra.Components;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// Decides whether this version can read a resource in the Pulumi state. An unknown input, property or value makes the
+/// resource unreadable, because a guard may depend on it. Unknown outputs are ignored.
+/// </summary>
+internal static class StateFormat
+{
+    /// <summary>Raise it when an older version would misread the state although it knows all inputs.</summary>
+    public const int Current = 1;
+
+    // Names that begin with "__" are in no diff, so a new version number causes no update.
+    public const string FormatInput = "__format";
+    public const string VersionInput = "__writtenBy";
+
+    /// <summary>Adds the format and the version to checked inputs, which Pulumi also saves without an update.</summary>
+    public static PropertyBag Stamp(IDictionary<string, PropertyValue> inputs) => inputs.ToImmutableDictionary()
+        .SetItem(FormatInput, new(Current))
+        .SetItem(VersionInput, new(ProviderRelease.Version));
+
+    /// <summary>Returns RI5003 if the resource is unreadable, and null if it can be read.</summary>
+    /// <param name="name">The name of the resource.</param>
+    /// <param name="type">Its type token.</param>
+    /// <param name="inputs">Its inputs in the state.</param>
+    public static Diagnostic? Check(string name, string type, PropertyBag inputs)
+    {
+        if (FindProblem(type, inputs) is not { } problem)
+            return null;
+
+        var own = ProviderRelease.Version;
+        var refusal = StateErrors.Unreadable.At(
+            name, $"RedisInfra {own} can't read this resource in the state of the stack. {problem}");
+        var writer = inputs.Text(VersionInput) ?? own;
+        return writer == own ? refusal : refusal with
+        {
+            Remedy = $"Use RedisInfra {writer} or newer. To go back to {own}, first use {writer} to remove the "
+                + $"settings that {own} doesn't have.",
+        };
+    }
+
+    /// <exception cref="DiagnosticException">RI5003: the resource is unreadable.</exception>
+    public static void Require(string name, string type, PropertyBag inputs)
+    {
+        if (Check(name, type, inputs) is { } refusal)
+            throw new DiagnosticException(refusal);
+    }
+
+    private static string? FindProblem(string type, PropertyBag inputs)
+    {
+        if (ObjectSchema.Find(type) is not { } schema)
+            return $"Its type {type} is unknown.";
+
+        try
+        {
+            if (inputs.Read<int>(FormatInput) is > Current and var format)
+                return $"It has the newer format {format}.";
+
+            var mismatches = schema.FindMismatches(inputs);
+            if (inputs.Find("kubernetes") is { } kubernetes && kubernetes.TryGetMap(out var target))
+                mismatches = mismatches.Concat(ObjectSchema.For<KubernetesTargetArgs>().FindMismatches(target));
+            if (mismatches.FirstOrDefault() is { } mismatch)
+                return Describe(mismatch);
+
+            foreach (var (input, record) in InputRecords.TypesIn(schema, inputs))
+                inputs.Read(input, record);
+            return null;
+        }
+        catch (DiagnosticException malformed)
+        {
+            return Describe(malformed.Diagnostics[0]);
+        }
+
+        static string Describe(Diagnostic invalid) => $"Its {invalid.Where} doesn't fit. {invalid.Cause}";
+    }
+}

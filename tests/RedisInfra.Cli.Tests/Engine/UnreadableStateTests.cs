@@ -1,0 +1,34 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Tests.Engine;
+
+public sealed class UnreadableStateTests
+{
+    [Fact]
+    public void RequireReadable_EncryptedSpecOfANewerVersion_IsLeftToTheProvider() =>
+        Assert.Null(Record.Exception(() => StateResource.RequireReadable(State("HealthCheck", "stopped"))));
+
+    [Theory]
+    [InlineData("HealthCheck", "colour")]
+    [InlineData("ColourCheck", "stopped")]
+    public void RequireReadable_UnknownInputOrType_NamesTheVersion(string type, string input)
+    {
+        var refusal = Assert.Throws<DiagnosticException>(() => StateResource.RequireReadable(State(type, input)));
+
+        Assert.Matches("^RI5003 cache-check: .* Use RedisInfra 99.0.0 or newer", refusal.Message);
+    }
+
+    private static JsonNode State(string type, string input) => JsonNode.Parse($$"""
+        { "deployment": { "resources": [{
+            "urn": "urn:pulumi:dev::shop::redisinfra:index:{{type}}::cache-check",
+            "type": "redisinfra:index:{{type}}",
+            "custom": true,
+            "inputs": {
+                "__writtenBy": "99.0.0",
+                "{{input}}": true,
+                "spec": { "{{PulumiSecret.Marker}}": "secret", "ciphertext": "v1:abc" } } }] } }
+        """)!;
+}
