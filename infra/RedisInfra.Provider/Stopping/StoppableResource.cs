@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -12,7 +13,7 @@ namespace RedisInfra.Provider.Stopping;
 /// Wraps a resource that needs running servers. While the deployment is stopped, the resource stays in the state and
 /// does nothing. Changes that it would have to act on are refused, because the state would record them as done.
 /// </summary>
-internal sealed class StoppableResource(StopBehavior behavior, IResource inner) : IResource
+internal sealed partial class StoppableResource(StopBehavior behavior, IResource inner) : IResource
 {
     private const string StateOutput = "state";
 
@@ -105,7 +106,7 @@ internal sealed class StoppableResource(StopBehavior behavior, IResource inner) 
     }
 
     /// <summary>The names of the fixed settings that differ. The update compares what a preview doesn't know.</summary>
-    private static List<string> FindChanges(PropertyBag old, PropertyBag declared)
+    private List<string> FindChanges(PropertyBag old, PropertyBag declared)
     {
         if (FixedSettingsIn(old) is not { } before || FixedSettingsIn(declared) is not { } after)
             return [];
@@ -114,18 +115,28 @@ internal sealed class StoppableResource(StopBehavior behavior, IResource inner) 
     }
 
     /// <summary>The spec, and what decides the addresses by which servers have saved their peers.</summary>
-    private static PropertyBag? FixedSettingsIn(PropertyBag inputs)
+    private PropertyBag? FixedSettingsIn(PropertyBag inputs)
     {
-        if (inputs.Find(SpecJson.InputName) is not { } value || !value.TryGetMap(out var spec))
+        // Reading the record gives it the defaults of properties that the version in the state didn't have.
+        var record = inputs.Read(SpecJson.InputName, InputRecords.SpecTypeOf(Schema, inputs));
+        if (!InputValues.Write(record).TryGetMap(out var spec))
             return null;
+
+        // All patches of a version read the same files, and a new RedisInfra may have another patch as its default.
+        if (spec.Text("image") is { } image)
+            spec = spec.SetItem("image", new(PatchNumber().Replace(image, "")));
 
         var hasTls = inputs.Find("kubernetes") is { } kubernetes
             && kubernetes.TryGetMap(out var target)
             && target.Find("caSecret") is not null;
-        return spec.Remove("allowDataLoss")
+        return spec.RemoveRange(["allowDataLoss", "subject"])
             .SetItem("clusterDomain", inputs.Find("domain") ?? PropertyValue.Null)
             .SetItem("tls", new(hasTls));
     }
 
     private static string NameOf(Urn urn) => urn.ToString().Split("::")[^1];
+
+    /// <summary>The ".2" in "redis:8.8.2-alpine".</summary>
+    [GeneratedRegex(@"(?<=:\d+\.\d+)\.\d+")]
+    private static partial Regex PatchNumber();
 }

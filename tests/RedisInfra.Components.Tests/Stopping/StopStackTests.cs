@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Pulumi.Experimental;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Health.Declared;
 using static RedisInfra.Components.Tests.Harness.FakeStack;
@@ -50,6 +52,34 @@ public sealed class StopStackTests
 
         await stack.UpAsync(consent);
         Assert.NotEmpty(stack.Cluster.OfKind(Kinds.Pod));
+    }
+
+    [Theory]
+    [InlineData("standalone", Stopped)]
+    [InlineData("sentinel", Stopped)]
+    [InlineData("cluster", Stopped)]
+    [InlineData("cluster", "")]
+    public async Task Upgrade_NewPropertyAgentAndPatch_IsAppliedAndStarts(string topology, string upgrade)
+    {
+        const string Patched = "image: 'redis:8.8.2'";
+        var stack = await DeployAsync(topology, "image: 'redis:8.8.1'");
+        await stack.UpAsync(Stopped);
+        foreach (var (name, resource) in stack.State.ToList())
+            stack.State[name] = resource with { Inputs = OfOlderVersion(resource) };
+
+        await stack.RefusesAsync($"image: 'redis:8.10.1', {upgrade}", "RI4751 ", ": image.");
+        await stack.UpAsync($"{Patched}, {upgrade}");
+        await stack.UpAsync(Patched);
+
+        Assert.Contains(stack.Cluster.OfKind(Kinds.Pod), pod => $"{pod}".Contains("redis:8.8.2"));
+
+        static ImmutableDictionary<string, PropertyValue> OfOlderVersion(ResourceState resource)
+        {
+            var inputs = resource.Inputs;
+            if (resource.Type.EndsWith(":DataCheck") && inputs["spec"].TryGetMap(out var spec))
+                return inputs.SetItem("spec", new(spec.Remove("isPool")));
+            return $"{resource.Urn}".EndsWith("PodFiles::cache-agent") ? inputs.SetItem("version", new("old")) : inputs;
+        }
     }
 
     [Fact]
