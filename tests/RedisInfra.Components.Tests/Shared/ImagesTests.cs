@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Components.Tests.Harness;
 
@@ -6,6 +7,31 @@ namespace RedisInfra.Components.Tests.Shared;
 
 public sealed class ImagesTests
 {
+    /// <summary>
+    /// A newer minor version may write files that the older one can't read, so users couldn't go back. Only a new major
+    /// version of RedisInfra may change these numbers.
+    /// </summary>
+    [Theory]
+    [InlineData(Images.Redis, "redis:8.8.")]
+    [InlineData(Images.Valkey, "valkey:9.1.")]
+    [InlineData(Images.HaProxy, "haproxy:3.0.")]
+    [InlineData(Images.Zookeeper, "zookeeper:3.9.")]
+    public void DefaultServer_WithinVersion1_OnlyChangesByPatches(string image, string line) =>
+        Assert.Contains($"/{line}", image);
+
+    [Fact]
+    public void Renovate_Always_FindsEveryDefault()
+    {
+        var manager = JsonNode.Parse(Read("renovate.json"))!["customManagers"]![0]!;
+        var source = Read((string)manager["managerFilePatterns"]![0]!);
+
+        var found = Regex.Matches(source, (string)manager["matchStrings"]![0]!);
+
+        Assert.Equal(
+            typeof(Images).GetFields().Select(field => $"{field.GetValue(null)}"),
+            found.Select(match => match.Value.Trim('"')));
+    }
+
     /// <summary>The docs say that these versions are tested.</summary>
     [Theory]
     [InlineData(Images.Redis, "REDIS_VERSION=")]
@@ -17,7 +43,7 @@ public sealed class ImagesTests
     {
         var minor = Regex.Match(image, @":(\d+\.\d+)\.\d+").Groups[1].Value;
 
-        Assert.Matches($@"{inLab}{Regex.Escape(minor)}\b", LabSettings());
+        Assert.Matches($@"{inLab}{Regex.Escape(minor)}\b", Read("infra/lab/image.sh"));
         Assert.Empty(Warnings(image));
     }
 
@@ -66,6 +92,6 @@ public sealed class ImagesTests
         return found;
     }
 
-    private static string LabSettings([CallerFilePath] string here = "") =>
-        File.ReadAllText(Path.GetFullPath(Path.Combine(here, "../../../../infra/lab/image.sh")));
+    private static string Read(string path, [CallerFilePath] string here = "") =>
+        File.ReadAllText(Path.GetFullPath(Path.Combine(here, "../../../..", path)));
 }

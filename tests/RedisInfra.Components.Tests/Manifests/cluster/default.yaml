@@ -53,7 +53,7 @@ spec:
   databases: 16
   foldersSecret: cache-folders
   hasReplicas: true
-  image: docker.io/library/redis:8.8.2
+  image: docker.io/library/redis:8.8.3
   isPool: false
   masters: 3
   maxMemory: 241591910
@@ -353,7 +353,7 @@ spec:
   certificates: []
   claims: [{argument: Storage.StorageClass}]
   clusterDomain: cluster.local
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 2, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -534,7 +534,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -690,7 +690,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -846,7 +846,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]

@@ -61,7 +61,7 @@ spec:
   databases: 16
   foldersSecret: cache-folders
   hasReplicas: true
-  image: docker.io/library/redis:8.8.2
+  image: docker.io/library/redis:8.8.3
   isPool: false
   masters: 1
   maxMemory: 241591910
@@ -111,7 +111,7 @@ spec:
       containers:
       - name: haproxy
         command: [sh, /etc/redisinfra/start.sh]
-        image: docker.io/library/haproxy:3.0.26
+        image: docker.io/library/haproxy:3.0.32
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "5"]}}}
         livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
@@ -625,8 +625,8 @@ spec:
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
-  - {name: 'docker.io/library/redis:8.8.2', argument: Image}
-  - {name: 'docker.io/library/haproxy:3.0.26', argument: Proxy.Image}
+  - {name: 'docker.io/library/redis:8.8.3', argument: Image}
+  - {name: 'docker.io/library/haproxy:3.0.32', argument: Proxy.Image}
   immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -826,7 +826,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
@@ -957,7 +957,7 @@ spec:
       - name: sentinel
         command: [sh, /etc/redisinfra/start.sh, redis-server]
         env: [{name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         ports: [{name: sentinel, containerPort: 26379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}

@@ -49,7 +49,7 @@ spec:
   databases: 16
   foldersSecret: cache-folders
   hasReplicas: false
-  image: docker.io/library/redis:8.8.2
+  image: docker.io/library/redis:8.8.3
   isPool: false
   masters: 1
   maxMemory: 241591910
@@ -203,7 +203,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
   claims: [{argument: Storage.StorageClass}]
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.2', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
   isNamespaceDeclared: false
   nodePorts: []
@@ -347,7 +347,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}

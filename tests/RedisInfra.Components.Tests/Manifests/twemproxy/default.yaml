@@ -57,7 +57,7 @@ spec:
   databases: 16
   foldersSecret: cache-main-folders
   hasReplicas: false
-  image: docker.io/library/redis:8.8.2
+  image: docker.io/library/redis:8.8.3
   isPool: true
   masters: 3
   maxMemory: 188543951
@@ -436,7 +436,7 @@ spec:
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled', argument: Agent.Image}
-  - {name: 'docker.io/library/redis:8.8.2', argument: Image}
+  - {name: 'docker.io/library/redis:8.8.3', argument: Image}
   - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
   immutable: {Name: cache, Namespace: default, Storage of main: claims}
   isNamespaceDeclared: false
@@ -612,7 +612,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.2
+        image: docker.io/library/redis:8.8.3
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
