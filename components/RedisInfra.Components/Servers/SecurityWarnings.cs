@@ -30,7 +30,7 @@ internal static class SecurityWarnings
     }
 
     public static void OfImage(string field, Input<string>? image, Violations violations) =>
-        violations.Check(image, name => Vulnerabilities.Check(field, name, violations));
+        violations.Check(image, name => ImageVersions.Check(field, name, violations));
 
     public static void OfConfig(string prefix, IRedisServer server, Violations violations) => violations.Check(
         server.Config, config =>

@@ -145,7 +145,7 @@ internal sealed class TakeoverSteps
     private TakeoverTarget Target(ServerConfigValues config, string policy, string image)
     {
         var args = _scope.Args;
-        var version = Vulnerabilities.VersionOf(image);
+        var version = ImageVersions.VersionOf(image);
         var isValkey = args.Engine == RedisEngine.Valkey;
         var firstWithFieldExpiry = isValkey ? s_firstValkeyWithFieldExpiry : s_firstRedisWithFieldExpiry;
         var users = args is RedisServerArgs serverArgs ? serverArgs.Users : [];

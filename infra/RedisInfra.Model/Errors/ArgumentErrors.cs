@@ -70,11 +70,11 @@ public static class ArgumentErrors
         Remedy: "Remove `Kubernetes` and select the cluster in the stack's configuration, or pass a Kubernetes "
             + "provider with the same settings.");
 
-    public static readonly DiagnosticDescriptor VulnerableImage = new(
+    public static readonly DiagnosticDescriptor OutdatedOrUntestedImage = new(
         "RI2070",
-        Text: "The version in the tag of an image has a known vulnerability.",
+        Text: "The version in the tag of an image lacks patches, or is newer than all tested versions.",
         Cause: "",
-        Remedy: "Use the version that the message names, or a newer one. See docs/reference/images.md#vulnerabilities.",
+        Remedy: "Use the newest patch, and try a new version first. See docs/reference/images.md#other-versions.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor PodNeedsOwnBinding = new(

@@ -39,7 +39,7 @@ public sealed class ImagesTests
     [InlineData(Images.Rclone, "RCLONE_VERSION=")]
     [InlineData(Images.HaProxy, "HAPROXY_VERSION=")]
     [InlineData(Images.Zookeeper, "ZOOKEEPER_VERSION=")]
-    public void Default_HasTheMinorVersionOfTheLab_AndNoKnownVulnerability(string image, string inLab)
+    public void Default_HasTheMinorVersionOfTheLab_AndNoWarning(string image, string inLab)
     {
         var minor = Regex.Match(image, @":(\d+\.\d+)\.\d+").Groups[1].Value;
 
@@ -49,21 +49,27 @@ public sealed class ImagesTests
 
     [Theory]
     [InlineData("docker.io/library/redis:7.4.2", "7.4.11")]
-    [InlineData("mirror.example:5000/bitnami/redis:8.8.1-debian-12-r3", "8.8.2")]
-    [InlineData("redis:8.10.0@sha256:0123", "8.10.1")]
+    [InlineData("mirror.example:5000/bitnami/redis:8.6.1-debian-12-r3", "8.6.7")]
+    [InlineData("redis:8.2.9@sha256:0123", "8.2.10")]
     [InlineData("redis:7.0.15-alpine", "7.2.16")]
-    [InlineData("redis:8.0", "8.2.9")]
-    [InlineData("valkey/valkey:9.1.0", "9.1.1")]
-    [InlineData("zookeeper:3.9.3-jre-17", "3.9.5")]
-    [InlineData("zookeeper:3.7.2", "3.8.6")]
-    public void Check_AVulnerableVersion_NamesTheNearestFixThatIsNotOlder(string image, string fix) =>
+    [InlineData("redis:8.0", "8.2.10")]
+    [InlineData("valkey/valkey:9.0.5", "9.0.9")]
+    [InlineData("zookeeper:3.7.2-jre-17", "3.8.6")]
+    public void Check_AnOldPatch_NamesTheNearestFixThatIsNotOlder(string image, string fix) =>
         Assert.Contains($"Use {fix} or newer", Assert.Single(Warnings(image)).ToString());
+
+    [Theory]
+    [InlineData("redis:8.10.0", "8.8")]
+    [InlineData("valkey/valkey:9.2", "9.1")]
+    [InlineData("zookeeper:4.0.0", "3.9")]
+    public void Check_ANewerMinorVersion_NamesTheTestedOne(string image, string tested) =>
+        Assert.Contains($"newest tested version is {tested}.", Assert.Single(Warnings(image)).ToString());
 
     [Theory]
     [InlineData("redis:7.4.11")]
     [InlineData("redis:7.4")]
     [InlineData("redis:8")]
-    [InlineData("redis:9.0.0")]
+    [InlineData("redis:8.8.99")]
     [InlineData("redis@sha256:0123")]
     [InlineData("redis:6379/cache:1.0.0")]
     [InlineData("oliver006/redis_exporter:v1.92.1")]
@@ -88,7 +94,7 @@ public sealed class ImagesTests
     private static Violations Warnings(string image)
     {
         var found = new Violations("cache");
-        Vulnerabilities.Check("Image", image, found);
+        ImageVersions.Check("Image", image, found);
         return found;
     }
 
