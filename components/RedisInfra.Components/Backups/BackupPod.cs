@@ -7,6 +7,7 @@ using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
@@ -253,11 +254,21 @@ internal sealed class BackupPod
         var declared = source.Server.Resources;
         var server = Sidecar(BackupLayout.TestServer, _scope.Args.Engine.Program(), _scope.Args.Image, declared);
         var arguments = BackupLayout.TestServerArguments(RestoreTestSpec.DefaultPort, source.Topology);
-        server.Args = source.TestArguments.Apply(more => arguments.Concat(more).ToArray());
+        server.Args = Output.Tuple(source.TestArguments, _scope.Args.Image.Apply(PlainBusArguments))
+            .Apply(more => arguments.Concat(more.Item1).Concat(more.Item2).ToArray());
         var request = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TestServerRequest);
         server.Resources = ContainerBuilder.Resources(declared, request);
         return server;
     }
+
+    /// <summary>
+    /// Since 8.12, Redis needs this consent to a cluster bus without TLS. The test server's bus only listens on
+    /// loopback. No agent starts that server, so the image's tag has to tell its version.
+    /// </summary>
+    internal static string[] PlainBusArguments(string image) =>
+        ServerVersion.OfImage(image) is { IsValkey: false } version && version.IsAtLeast(8, 12)
+            ? ["--cluster-bus-port-protected-mode", "no"]
+            : [];
 
     private ContainerArgs Sidecar(string name, string program, Input<string> image, RedisResourcesArgs resources) =>
         new()

@@ -42,6 +42,18 @@ internal sealed class LinuxProcesses : IProcesses
         }
     }
 
+    public Stream OpenExecutable(int id)
+    {
+        try
+        {
+            return File.OpenRead($"/proc/{id}/exe");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return Stream.Null;
+        }
+    }
+
     /// <summary>A process stays a zombie while the start script, its parent, waits at the gate.</summary>
     public ProcessEnd? ReadEnd(int id)
     {

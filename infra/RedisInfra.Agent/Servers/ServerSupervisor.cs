@@ -323,6 +323,12 @@ internal class ServerSupervisor : RedisSupervisor
         if (dataFiles is { HasAof: false, HasSnapshot: false })
             OnEmptyStart();
         var prepared = ServerPlanner.Prepared(Files.State, process, dataFiles, IsDeclared("appendonly", "yes"));
+        if (Files.Kind == ServerKind.Cluster)
+        {
+            using var executable = Pod.Processes.OpenExecutable(process.Id);
+            prepared = prepared with { KnowsBusProtection = BusProtection.IsKnownTo(executable) };
+        }
+
         var configuration = Files.Configure(prepared);
         Files.Data.MarkConversion(configuration.State.Conversion);
         Files.WriteTlsFiles(configuration);

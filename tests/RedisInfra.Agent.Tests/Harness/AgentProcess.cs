@@ -67,6 +67,8 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public void Signal(int id, ProcessSignal signal) => throw new NotSupportedException();
 
+    public Stream OpenExecutable(int id) => Stream.Null;
+
     public ProcessEnd? ReadEnd(int id) => null;
 
     public void Kill(int id) => _pod.KillProcess(id);

@@ -110,6 +110,8 @@ internal sealed class DamagedPod : World, IProcesses, INetwork, IDecisionLog, ID
 
     bool? IProcesses.HasOpenFile(ServerProcess process, string extension) => null;
 
+    Stream IProcesses.OpenExecutable(int id) => Stream.Null;
+
     ProcessEnd? IProcesses.ReadEnd(int id) => null;
 
     MeasuredMemory? IProcesses.MeasureMemory(int id, long limit) => throw new NotSupportedException();

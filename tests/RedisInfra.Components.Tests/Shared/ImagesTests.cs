@@ -91,6 +91,13 @@ public sealed class ImagesTests
         Assert.Equal(isRefused ? ["RI2020 Image"] : [], (await found.AllAsync()).Places());
     }
 
+    [Theory]
+    [InlineData("redis:8.12.0", true)]
+    [InlineData("redis:8.10.1", false)]
+    [InlineData(Images.Valkey, false)]
+    public void TestServerOfBackups_OfANewRedis_MayHaveABusWithoutTls(string image, bool hasArguments) =>
+        Assert.Equal(hasArguments, BackupPod.PlainBusArguments(image) is [_, "no"]);
+
     private static Violations Warnings(string image)
     {
         var found = new Violations("cache");

@@ -213,6 +213,10 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 ports["tls-cluster"] = ports["tls-replication"];
         }
 
+        // A running server only gives up TLS on its bus if the same command switches the protection off.
+        if (State.KnowsBusProtection && !Access.IsInternalTls)
+            ports[BusProtection.Directive] = "no";
+
         foreach (var (name, value) in Announcement?.Directives(Host, Access, Config) ?? [])
             ports[name] = value;
 

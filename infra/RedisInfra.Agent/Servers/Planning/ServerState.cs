@@ -14,6 +14,9 @@ public sealed record ServerState(string Password)
     /// <summary>The server process that the other properties describe; null before the first start.</summary>
     public ServerProcess? Process { get; init; }
 
+    /// <summary>Whether this member of a Redis Cluster knows the directive of <see cref="BusProtection"/>.</summary>
+    public bool KnowsBusProtection { get; init; }
+
     /// <summary>Whether the server has loaded its files.</summary>
     public bool HasLoaded { get; init; }
 
