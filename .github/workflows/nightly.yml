@@ -56,7 +56,16 @@ jobs:
     timeout-minutes: 60
     permissions:
       contents: read
+    # First the default images, and then the newest version of each engine on the newest Kubernetes.
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { engine: redis }
+          - { engine: redis, newest: "docker.io/library/redis:latest" }
+          - { engine: valkey, newest: "docker.io/valkey/valkey:latest" }
     env:
+      ENGINE: ${{ matrix.engine }}
       PulumiSdk: official
       PULUMI_BACKEND_URL: file://~
       PULUMI_CONFIG_PASSPHRASE: ""
@@ -68,8 +77,21 @@ jobs:
         with:
           dotnet-version: 10.0.x
       - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
+      # Each release of kind runs the newest Kubernetes of its time.
+      - name: Find the newest versions
+        id: newest
+        if: matrix.newest
+        run: |
+          version=$(docker run --rm "$IMAGE" "$ENGINE-server" --version | grep -oP ' v=\K[0-9.]+')
+          kind=$(gh release view --repo kubernetes-sigs/kind --json tagName --jq .tagName)
+          echo "ENGINE_VERSION=$version" >> "$GITHUB_ENV"
+          echo "kind=$kind" >> "$GITHUB_OUTPUT"
+        env:
+          IMAGE: ${{ matrix.newest }}
+          GH_TOKEN: ${{ github.token }}
       - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with:
+          version: ${{ steps.newest.outputs.kind }}
           cluster_name: kind
           config: tests/smoke/kind.yaml
       - run: |

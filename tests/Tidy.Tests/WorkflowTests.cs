@@ -6,7 +6,7 @@ namespace Tidy.Tests;
 /// <summary>The workflows of GitHub, which nothing here can run.</summary>
 public partial class WorkflowTests
 {
-    private static readonly string[] s_contexts = ["github", "inputs", "matrix", "runner", "secrets", "vars"];
+    private static readonly string[] s_contexts = ["github", "inputs", "matrix", "runner", "secrets", "steps", "vars"];
 
     private static IEnumerable<SourceFile> Workflows =>
         SourceTree.Files.Where(file => file.Path.StartsWith(".github/", StringComparison.Ordinal));

@@ -13,6 +13,11 @@ config:
       users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
       storage: { claims: { size: 1Gi } }
       resources: { cpu: 20m, memory: 256Mi }
+    # New versions of Redis need another configuration for a cluster without TLS.
+    plain:
+      topology: cluster
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 256Mi }
     sentinel:
       topology: sentinel
       tls: {}

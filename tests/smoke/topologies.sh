@@ -1,5 +1,6 @@
 #!/bin/bash
 # topologies.sh: deploys each topology with the redisinfra on the PATH, changes each, and checks that the keys stay.
+# ENGINE and ENGINE_VERSION replace the default image of Redis.
 set -euxo pipefail
 here=$(dirname "$(readlink -f "$0")")
 cd "$(mktemp -d)"
@@ -7,6 +8,12 @@ printf 'name: redis-infra\nruntime: dotnet\n' > Pulumi.yaml
 cp "$here/Pulumi.smoke.yaml" .
 
 redisinfra stack init smoke
+if [ -n "${ENGINE_VERSION:-}" ]; then
+  for name in cluster plain sentinel standalone twemproxy; do
+    redisinfra config set --stack smoke --path "redis-infra:redis.$name.engine" "$ENGINE"
+    redisinfra config set --stack smoke --path "redis-infra:redis.$name.version" "$ENGINE_VERSION"
+  done
+fi
 redisinfra up --stack smoke --yes
 "$here/keys.sh" write
 
