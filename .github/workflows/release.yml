@@ -11,7 +11,8 @@ defaults:
   run:
     shell: bash # with pipefail
 env:
-  TAG: ${{ github.ref_type == 'tag' && github.ref_name || 'v0.0.1-alpha.1' }}
+  # A dry run must be newer than the release from which it upgrades.
+  TAG: ${{ github.ref_type == 'tag' && github.ref_name || 'v1.999.0-alpha.1' }}
 jobs:
   test:
     uses: ./.github/workflows/test.yml
@@ -41,9 +42,13 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
+      # Another compiler gives the agent other bytes, which restarts all pods: docs/how-to/release.md#dependencies.
+      # The SDK has its own folder, because global.json would prefer a newer SDK of the runner.
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 10.0.401
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - name: Restore the locked packages
         run: dotnet restore .ci/dependencies --locked-mode
       - name: Build the packages and the provider
@@ -77,6 +82,10 @@ jobs:
     timeout-minutes: 60
     permissions:
       contents: read
+    strategy:
+      fail-fast: false
+      matrix:
+        upgrade: [false, true]
     env:
       PULUMI_BACKEND_URL: file://~
       PULUMI_CONFIG_PASSPHRASE: ""
@@ -84,6 +93,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
+          fetch-depth: 0
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: release
@@ -112,7 +122,25 @@ jobs:
             | jq --exit-status '"v" + .version == env.TAG and (.pluginDownloadURL | endswith(env.GITHUB_REPOSITORY))'
       - name: Deploy a C# program
         run: tests/smoke/program.sh "$PWD/release/packages" "${TAG#v}"
+      # The tag of a release that has failed doesn't count, and neither does a release from another branch.
+      - name: Install the previous release, if there is one
+        if: matrix.upgrade
+        run: |
+          published=$(gh release list --exclude-drafts --limit 1000 --json tagName --jq '.[].tagName')
+          for previous in $published; do
+            [ "$previous" != "$TAG" ] || continue
+            git merge-base --is-ancestor "$previous" HEAD || continue
+            gh release download "$previous" --pattern 'RedisInfra.Cli.*.nupkg' --dir "$RUNNER_TEMP/packages"
+            dotnet tool install RedisInfra.Cli --version "${previous#v}" --source "$RUNNER_TEMP/packages" \
+              --tool-path "$RUNNER_TEMP/previous"
+            git checkout "$previous" -- tests/smoke/Pulumi.smoke.yaml
+            echo "PREVIOUS=$RUNNER_TEMP/previous/redisinfra" >> "$GITHUB_ENV"
+            break
+          done
+        env:
+          GH_TOKEN: ${{ github.token }}
       - name: Deploy and change each topology
+        if: ${{ !matrix.upgrade || env.PREVIOUS }}
         run: tests/smoke/topologies.sh
       - if: failure()
         run: kubectl describe pods

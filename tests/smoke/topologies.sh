@@ -1,6 +1,7 @@
 #!/bin/bash
 # topologies.sh: deploys each topology with the redisinfra on the PATH, changes each, and checks that the keys stay.
 # ENGINE and ENGINE_VERSION replace the default image of Redis.
+# PREVIOUS is the redisinfra of an earlier release, which then deploys the stack for an upgrade.
 set -euxo pipefail
 here=$(dirname "$(readlink -f "$0")")
 cd "$(mktemp -d)"
@@ -14,8 +15,15 @@ if [ -n "${ENGINE_VERSION:-}" ]; then
     redisinfra config set --stack smoke --path "redis-infra:redis.$name.version" "$ENGINE_VERSION"
   done
 fi
-redisinfra up --stack smoke --yes
+"${PREVIOUS:-redisinfra}" up --stack smoke --yes
 "$here/keys.sh" write
+
+if [ -n "${PREVIOUS:-}" ]; then
+  for tool in redisinfra "$PREVIOUS"; do
+    "$tool" up --stack smoke --yes
+    "$here/keys.sh" read
+  done
+fi
 
 redisinfra config set --stack smoke --path redis-infra:redis.cluster.shards 4
 redisinfra config set --stack smoke --path redis-infra:redis.sentinel.resources.memory 320Mi

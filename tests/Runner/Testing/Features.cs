@@ -36,6 +36,7 @@ internal static class Features
             ["Engine", "Deploy", "Help", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
         new("packages", "the release, the examples, and other languages",
             ["Packages", "Construction", "Languages", "Examples", "examples"]),
+        new("upgrades", "from one version of RedisInfra to the next, and back", ["Upgrades"]),
         new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
             ["Api", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
     ];
