@@ -21,4 +21,3 @@ new kubernetes.core.v1.Secret("shop", {
 
 export const endpoint = orders.endpoint;
 export const connectionString = orders.connectionString;
-export const state = orders.state;

@@ -6,10 +6,9 @@ export class RedisCluster extends pulumi.ComponentResource {
     declare readonly namespace: pulumi.Output<string>;
     declare readonly endpoint: pulumi.Output<string>;
     declare readonly connectionString: pulumi.Output<string>;
-    declare readonly state: pulumi.Output<string>;
 
     constructor(name: string, args: pulumi.Inputs, options?: pulumi.ComponentResourceOptions) {
-        const outputs = { namespace: undefined, endpoint: undefined, connectionString: undefined, state: undefined };
+        const outputs = { namespace: undefined, endpoint: undefined, connectionString: undefined };
         super("redisinfra:index:RedisCluster", name, { ...outputs, ...args }, options, true);
     }
 }

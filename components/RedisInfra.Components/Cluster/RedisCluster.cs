@@ -34,12 +34,12 @@ public sealed class RedisCluster : RedisComponent
         var backups = BackupJobs.DeclareChecks(scope, scope.BackupSource);
 
         var members = ClusterWorkloads.Declare(scope);
-        var (topology, serving) = DeclareTopologyAndService(scope, members, restore);
+        var serving = DeclareTopologyAndService(scope, members, restore);
         var lastStep = takeover.DeclareImportAndAliases(serving)[0];
         backups?.DeclareCronJobs();
         DeclareMonitoring(scope, members);
 
-        SetOutputs(scope, users, external, topology, lastStep);
+        SetOutputs(scope, users, external, lastStep);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -62,22 +62,6 @@ public sealed class RedisCluster : RedisComponent
     [Output("externalConnectionString"), Secret]
     public Output<string?> ExternalConnectionString { get; private set; } = null!;
 
-    /// <summary>The state of the cluster: "ok", "stopped", or "degraded" if a member has failed.</summary>
-    [Output("state")]
-    public Output<string> State { get; private set; } = null!;
-
-    /// <summary>The number of masters with slots in the running cluster.</summary>
-    [Output("masters")]
-    public Output<int> Masters { get; private set; } = null!;
-
-    /// <summary>The number of replicas in the running cluster whose link is up.</summary>
-    [Output("replicas")]
-    public Output<int> Replicas { get; private set; } = null!;
-
-    /// <summary>The number of slots with an owner in the running cluster: 16384.</summary>
-    [Output("slotsAssigned")]
-    public Output<int> SlotsAssigned { get; private set; } = null!;
-
     private ClusterScope Validate(string name, RedisClusterArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
@@ -90,20 +74,19 @@ public sealed class RedisCluster : RedisComponent
     }
 
     /// <summary>With a restore, the Service comes last, so that no client sees a half-filled cluster.</summary>
-    /// <returns>The topology, and the resource after which clients can use the cluster.</returns>
-    private static (Topology Topology, Resource Serving) DeclareTopologyAndService(
+    /// <returns>The resource after which clients can use the cluster.</returns>
+    private static Resource DeclareTopologyAndService(
         ClusterScope scope, ClusterWorkloads members, RestoreJob? restore)
     {
         if (restore is null)
         {
             var service = ClusterServices.Client(scope, members.Rollout);
-            var formed = ClusterActions.DeclareTopology(scope, members, service);
-            return (formed, formed);
+            return ClusterActions.DeclareTopology(scope, members, service);
         }
 
         var topology = ClusterActions.DeclareTopology(scope, members);
         var restored = restore.DeclareImport(topology);
-        return (topology, ClusterServices.Client(scope, restored));
+        return ClusterServices.Client(scope, restored);
     }
 
     private static void DeclareMonitoring(ClusterScope scope, ClusterWorkloads members)
@@ -117,8 +100,7 @@ public sealed class RedisCluster : RedisComponent
         MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.Rollout);
     }
 
-    private void SetOutputs(
-        ClusterScope scope, ServerUsers users, ClusterExternal external, Topology topology, Resource lastStep)
+    private void SetOutputs(ClusterScope scope, ServerUsers users, ClusterExternal external, Resource lastStep)
     {
         var port = scope.Credentials.Port;
         var bindings = ServiceBinding.Create(users, scope.Layout.ServiceName, port);
@@ -130,9 +112,5 @@ public sealed class RedisCluster : RedisComponent
         var externalEndpoints = ExternalMembers.Apply(members => string.Join(',', members));
         ExternalConnectionString = Inputs.OrNull(
             scope.Args.External is null ? null : scope.Credentials.ConnectionString(users.Auth, externalEndpoints));
-        State = topology.State;
-        Masters = topology.Masters;
-        Replicas = topology.Replicas;
-        SlotsAssigned = topology.SlotsAssigned;
     }
 }

@@ -44,7 +44,7 @@ public sealed class RedisSentinel : RedisComponent
         SentinelMonitoring.Declare(scope, topology);
 
         PublishBindings(scope, users, lastSteps);
-        SetOutputs(scope, users.Members.Auth, external, topology);
+        SetOutputs(scope, users.Members.Auth, external);
         if (scope.Spec.HasProxies)
             Rollout.DeclareForProxies(scope, Labels.HaProxySelector(name));
         ClusterChecks.DeclareLast(scope);
@@ -62,10 +62,6 @@ public sealed class RedisSentinel : RedisComponent
     /// <summary>The addresses of all Sentinels, with stable DNS names: "host:port".</summary>
     [Output("sentinelAddresses")]
     public Output<ImmutableArray<string>> SentinelAddresses { get; private set; } = null!;
-
-    /// <summary>The state of the set: "ok", "stopped", or "degraded" if a member or a Sentinel has failed.</summary>
-    [Output("state")]
-    public Output<string> State { get; private set; } = null!;
 
     /// <summary>The name of the master in Sentinel.</summary>
     [Output("masterName")]
@@ -134,11 +130,10 @@ public sealed class RedisSentinel : RedisComponent
     }
 
     /// <summary>Sets the outputs that only a Sentinel set has. They wait for the output Namespace.</summary>
-    private void SetOutputs(RedisSentinelScope scope, RedisAuth auth, SentinelExternal external, Topology topology)
+    private void SetOutputs(RedisSentinelScope scope, RedisAuth auth, SentinelExternal external)
     {
         var layout = scope.Layout;
         var credentials = scope.Credentials;
-        State = topology.State;
         MasterName = Namespace.Apply(_ => layout.MasterName);
         Members = Addresses(scope.Domain, layout.MemberPods, credentials.Port).After(Namespace);
         ReadEndpoint = scope.Spec.HasProxies

@@ -5,6 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of all components with Redis.</summary>
 public abstract class RedisComponentArgs : ComponentArgs
 {
+    private protected RedisComponentArgs()
+    {
+    }
+
     /// <summary>
     /// Redis or Valkey. A change is refused unless the new engine can read the files of the old engine.
     /// </summary>

@@ -5,6 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of components whose Redis servers all have the same settings.</summary>
 public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 {
+    private protected RedisServerArgs()
+    {
+    }
+
     /// <summary>
     /// Where the servers keep their data. The kind of storage and its location can't be changed later, but PVCs can
     /// grow.

@@ -12,16 +12,4 @@ internal sealed class Topology(string name, TopologyArgs args, CustomResourceOpt
     /// <summary>For a cluster or a Sentinel set: "ok" if all servers agree, "stopped" or "degraded".</summary>
     [Output("state")]
     public Output<string> State { get; private set; } = null!;
-
-    /// <summary>For a cluster: the number of slots that have an owner.</summary>
-    [Output("slotsAssigned")]
-    public Output<int> SlotsAssigned { get; private set; } = null!;
-
-    /// <summary>For a cluster: the number of masters with slots.</summary>
-    [Output("masters")]
-    public Output<int> Masters { get; private set; } = null!;
-
-    /// <summary>For a cluster or a Sentinel set: the number of replicas.</summary>
-    [Output("replicas")]
-    public Output<int> Replicas { get; private set; } = null!;
 }

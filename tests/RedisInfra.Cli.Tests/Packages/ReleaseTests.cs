@@ -21,6 +21,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
                 "lib/net10.0/RedisInfra.Components.dll", "lib/net10.0/RedisInfra.Components.xml",
                 "lib/net10.0/RedisInfra.Contract.dll", "lib/net10.0/RedisInfra.Model.dll",
                 "lib/net10.0/RedisInfra.Redis.dll",
+                "ref/net10.0/RedisInfra.Components.dll", "ref/net10.0/RedisInfra.Components.xml",
             ],
             package.Entries.Select(entry => entry.FullName)
                 // Every package has these.

@@ -78,10 +78,6 @@ public sealed class RedisClusterTests
         Assert.Equal("cache.data.svc:6379", await OutputUtilities.GetValueAsync(cluster.Endpoint));
         Assert.Equal("cache-auth", await OutputUtilities.GetValueAsync(cluster.AuthSecretName));
         Assert.Equal("data", await OutputUtilities.GetValueAsync(cluster.Namespace));
-        Assert.Equal("ok", await OutputUtilities.GetValueAsync(cluster.State));
-        Assert.Equal(3, await OutputUtilities.GetValueAsync(cluster.Masters));
-        Assert.Equal(3, await OutputUtilities.GetValueAsync(cluster.Replicas));
-        Assert.Equal(16384, await OutputUtilities.GetValueAsync(cluster.SlotsAssigned));
         var members = await OutputUtilities.GetValueAsync(cluster.Members);
         Assert.Equal(6, members.Length);
         Assert.Equal("cache-0-0.cache-nodes.data.svc.cluster.local:6379", members[0]);

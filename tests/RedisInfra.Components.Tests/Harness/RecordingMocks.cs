@@ -32,11 +32,6 @@ internal sealed class RecordingMocks : IMocks
             "redisinfra:index:BackupCheck" when DeclaredFingerprint(state) is { } fingerprint =>
                 state.SetItem("requiredFingerprint", fingerprint),
             "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)).SetItem("lastChangeId", "0123abcd"),
-            "redisinfra:index:Topology" => state
-                .SetItem("state", "ok")
-                .SetItem("slotsAssigned", 16384)
-                .SetItem("masters", 3)
-                .SetItem("replicas", 3),
             _ => state,
         };
         return Task.FromResult<(string?, object)>((args.Name, state));
