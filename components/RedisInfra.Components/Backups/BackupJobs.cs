@@ -151,7 +151,7 @@ internal sealed class BackupJobs
             Kubernetes = _scope.Kubernetes,
             Job = _pod.JobOf(source, BackupLayout.RunCommand, settings),
         };
-        return new($"{NameOf(source)}-check", args, _scope.ChildAfterAll());
+        return new(_scope.ChildNameFor($"{NameOf(source)}-check"), args, _scope.ChildAfterAll());
     }
 
     private void DeclareCronJob(
@@ -162,7 +162,7 @@ internal sealed class BackupJobs
         if (firstBackup is not null)
             metadata.Annotations.Add(BackupLayout.FirstBackup, firstBackup.Apply(time => time ?? ""));
         _ = new CronJob(
-            name,
+            _scope.ChildNameFor(name),
             new CronJobArgs
             {
                 Metadata = metadata,

@@ -32,7 +32,7 @@ internal sealed class BackupPod
     {
         _scope = scope;
         _args = args;
-        Name = scope.ChildName(role);
+        Name = scope.ObjectName(role);
         Labels = Components.Labels.ForJobs(scope.Name, role);
         _hasStorage = target is not null;
         Remote = target is null ? RcloneRemote.None : RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
@@ -40,7 +40,8 @@ internal sealed class BackupPod
         var metadata = scope.Meta(Name, Labels);
         metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
         _ = new ServiceAccount(
-            $"{Name}-account", new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
+            scope.ChildName($"{role}-account"),
+            new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
             scope.Child());
 
         var policies = new NetworkPolicies(scope) { MayConnectAnywhere = _hasStorage && Remote.PvcName is null };
@@ -95,7 +96,7 @@ internal sealed class BackupPod
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command, size);
         if (command == BackupLayout.RunCommand)
-            pod.Volumes.Add(RecordOfRestore(_scope.ChildName(RestoreJob.RoleOf(source.Pool))));
+            pod.Volumes.Add(RecordOfRestore(_scope.ObjectName(RestoreJob.RoleOf(source.Pool))));
         if (_hasStorage)
             pod.InitContainers.Add(Rclone());
         pod.Containers.Add(Agent(command, settings));
@@ -180,8 +181,8 @@ internal sealed class BackupPod
         var role = $"{prefix}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
         NfsExport.Create(
             _scope, new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path },
-            NfsPair.Shared($"{role}-", _scope.ChildName(role), Labels));
-        return _scope.ChildName(role);
+            NfsPair.Shared($"{role}-", _scope.ObjectName(role), Labels));
+        return _scope.ObjectName(role);
     }
 
     private ContainerArgs Agent(string command, Output<BackupSettings> settings)

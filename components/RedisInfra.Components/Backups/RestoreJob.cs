@@ -37,7 +37,7 @@ internal sealed class RestoreJob
         var spec = Output.Tuple(Spec, Output.All(_pod.Needs))
             .Apply(pair => pair.Item1 with { Needs = pair.Item2, Pvcs = source.Pvcs });
         var checkArgs = CreateArgs(spec, BackupLayout.PlanCommand, alias: null);
-        Check = new DataImportCheck($"{_pod.Name}-check", checkArgs, scope.ChildAfterAll());
+        Check = new DataImportCheck(scope.ChildNameFor($"{_pod.Name}-check"), checkArgs, scope.ChildAfterAll());
     }
 
     public Resource Check { get; }
@@ -86,7 +86,7 @@ internal sealed class RestoreJob
         var image = Inputs.OrNull(_args.ServerImage?.ToOutput());
         var spec = Output.Tuple(Spec, image).Apply(values => values.Item1 with { ServerImage = values.Item2 });
         var args = CreateArgs(spec, BackupLayout.RestoreCommand, alias);
-        return new DataImport(_pod.Name, args, _scope.Child(Check, servers));
+        return new DataImport(_scope.ChildNameFor(_pod.Name), args, _scope.Child(Check, servers));
     }
 
     private static int? FindNumber(ImmutableDictionary<string, string> config, string name)

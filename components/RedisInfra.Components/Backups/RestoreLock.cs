@@ -19,7 +19,7 @@ internal static class RestoreLock
     /// </summary>
     public static void Declare(RedisScope scope, BackupSource source, BackupPod pod, Input<string> folder)
     {
-        var name = scope.ChildName(RestoreJob.RoleOf(source.Pool));
+        var name = scope.ObjectName(RestoreJob.RoleOf(source.Pool));
         scope.Inventory.AddRestore(name);
         var settings = RestoreSettings.Of(scope, source, pod, folder);
         var spec = Output.Tuple(settings, pod.Limits).Apply(known => new RestoreSpec(name, known.Item1, source.Pods)
@@ -31,7 +31,8 @@ internal static class RestoreLock
         var args = DataImport.Args.Create(RestoreSpec.LockKind, spec);
         args.Kubernetes = scope.Kubernetes;
         args.Job = pod.JobOf(source, BackupLayout.RestoreCommand, settings);
-        scope.LaterChildrenWaitFor(new DataImportCheck($"{name}-lock", args, scope.ChildAfterAll()));
+        scope.LaterChildrenWaitFor(
+            new DataImportCheck(scope.ChildNameFor($"{name}-lock"), args, scope.ChildAfterAll()));
     }
 
     private sealed class JobArgs : RedisJobArgs;

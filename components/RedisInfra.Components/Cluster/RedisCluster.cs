@@ -12,9 +12,13 @@ public sealed class RedisCluster : RedisComponent
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisCluster";
 
-    /// <summary>
-    /// Declares the cluster <paramref name="name"/>, which is also the name of the Service for clients.
-    /// </summary>
+    /// <summary>Declares the cluster.</summary>
+    /// <param name="name">
+    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
+    /// </param>
+    /// <param name="args">The settings.</param>
+    /// <param name="options">Pulumi's options, such as Parent and Protect.</param>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public RedisCluster(string name, RedisClusterArgs args, ComponentResourceOptions? options = null)
@@ -65,7 +69,7 @@ public sealed class RedisCluster : RedisComponent
     private ClusterScope Validate(string name, RedisClusterArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
-        var spec = RedisClusterSpec.From(name, args);
+        var spec = RedisClusterSpec.From(args.Name ?? name, args);
         var warnings = RedisClusterValidation.Warn(spec);
         RedisClusterValidation.WarnOfAttacks(args, warnings);
         ServerRules.WarnOfStorage("", args, warnings);

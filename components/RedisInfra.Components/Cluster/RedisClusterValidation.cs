@@ -9,9 +9,10 @@ internal static class RedisClusterValidation
 {
     public static string Where(string name) => $"RedisCluster \"{name}\"";
 
-    public static Violations Check(string name, RedisClusterArgs args)
+    public static Violations Check(string resourceName, RedisClusterArgs args)
     {
-        var violations = new Violations(Where(name));
+        var name = args.Name ?? resourceName;
+        var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(
             name, RedisClusterLayout.LongestWorkloadName(name, args.Shards, args.Workload), violations);
         CheckCounts(args, violations);

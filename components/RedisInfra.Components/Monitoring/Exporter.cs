@@ -36,7 +36,7 @@ internal sealed record Exporter(
     /// <summary>Declares the exporter's Deployment, Secret, Service and NetworkPolicy.</summary>
     public void Declare(RedisScope scope)
     {
-        var name = scope.ChildName(Role);
+        var name = scope.ObjectName(Role);
         var labels = Labels.ForExporter(name);
         var selector = Labels.ExporterSelector(name);
         // The exporter is updated after the StatefulSets, so it can still scrape a leaving server while its keys move.
@@ -44,7 +44,7 @@ internal sealed record Exporter(
             [scope.Credentials.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
         var files = PodFiles.DeclareMutable(scope, Role, new(name, labels), Output.CreateSecret(Files), before);
         _ = new KubernetesDeployment(
-            name,
+            scope.ChildName(Role),
             new DeploymentArgs
             {
                 Metadata = scope.Meta(name, labels).NotAwaited(),
@@ -59,7 +59,7 @@ internal sealed record Exporter(
             },
             scope.Child([files, .. before]));
         _ = new Service(
-            name,
+            scope.ChildName(Role),
             ServiceBuilder.Client(
                 new RedisServiceArgs(), scope.Meta(name, labels).NotAwaited(), selector,
                 ServiceBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port)),
@@ -99,7 +99,7 @@ internal sealed record Exporter(
             Name = Volume,
             Secret = new SecretVolumeSourceArgs
             {
-                SecretName = scope.ChildName(Role),
+                SecretName = scope.ObjectName(Role),
                 DefaultMode = PodCredentials.ReadableByGroup,
             },
         });

@@ -55,12 +55,13 @@ internal static class ClusterChecks
         if (nfs.Declare(preflight) is { } nfsCheck)
             scope.LaterChildrenWaitFor(nfsCheck);
 
-        var name = scope.ChildName("mark");
+        var name = scope.ObjectName("mark");
         var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
-        var marker = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
+        var marker = new ConfigMap(
+            scope.ChildName("mark"), new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
 
         // Mocks of users' tests may return no metadata.
         var spec = marker.Metadata.Apply(

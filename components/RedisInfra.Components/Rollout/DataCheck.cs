@@ -39,7 +39,7 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
         var first = sets[0];
         var scope = first.Scope;
         // All servers with volumes have a data check, and it covers exactly the servers that share the keys.
-        scope.Inventory.Costs.AddPvcs(scope.ChildName(role), sets);
+        scope.Inventory.Costs.AddPvcs(scope.ObjectName(role), sets);
         var volumes = Output.All(first.Volumes.Select(volume => volume.Describe()));
         var spec = Output.Tuple(settings, volumes).Apply(values => values.Item1 with
         {

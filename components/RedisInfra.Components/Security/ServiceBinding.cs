@@ -67,7 +67,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     /// </param>
     public Output<string> Declare(RedisScope scope, Output<string> connectionString, Resource[] served)
     {
-        var name = scope.ChildName(Role);
+        var name = scope.ObjectName(Role);
         if (!HasSecret)
             return Output.Create(name);
         var tls = scope.Credentials.ClientTls;

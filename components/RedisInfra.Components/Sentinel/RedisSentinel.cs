@@ -13,9 +13,13 @@ public sealed class RedisSentinel : RedisComponent
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisSentinel";
 
-    /// <summary>
-    /// Declares the deployment <paramref name="name"/>, which is also the name of the Service for writes.
-    /// </summary>
+    /// <summary>Declares the Sentinel set.</summary>
+    /// <param name="name">
+    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
+    /// </param>
+    /// <param name="args">The settings.</param>
+    /// <param name="options">Pulumi's options, such as Parent and Protect.</param>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public RedisSentinel(string name, RedisSentinelArgs args, ComponentResourceOptions? options = null)
@@ -27,7 +31,7 @@ public sealed class RedisSentinel : RedisComponent
         var external = SentinelExternal.Create(scope);
         var users = SentinelUsers.Create(scope, external);
         scope.Credentials = users.Credentials;
-        var account = PodBuilder.Account(scope, Labels.Create(name, "account"));
+        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
         SentinelServices.DeclarePolicies(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
 
@@ -46,7 +50,7 @@ public sealed class RedisSentinel : RedisComponent
         PublishBindings(scope, users, lastSteps);
         SetOutputs(scope, users.Members.Auth, external);
         if (scope.Spec.HasProxies)
-            Rollout.DeclareForProxies(scope, Labels.HaProxySelector(name));
+            Rollout.DeclareForProxies(scope, Labels.HaProxySelector(scope.Name));
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -95,7 +99,7 @@ public sealed class RedisSentinel : RedisComponent
     private RedisSentinelScope Validate(string name, RedisSentinelArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
-        var spec = RedisSentinelSpec.From(name, args);
+        var spec = RedisSentinelSpec.From(args.Name ?? name, args);
         var warnings = RedisSentinelValidation.Warn(spec);
         SentinelSecurity.WarnOfAttacks(args, warnings);
         // A pool warns once for all of its shards.

@@ -13,6 +13,8 @@ internal sealed class RedisSentinelScope(
 
     public override Resource TopComponent => Args.Pool?.Component ?? Parent;
 
+    protected override string DeploymentName => Args.Pool?.Name ?? Name;
+
     public RedisSentinelSpec Spec { get; } = spec;
 
     public RedisSentinelLayout Layout { get; } = RedisSentinelLayout.From(spec);

@@ -20,9 +20,10 @@ internal static class RedisSentinelValidation
 
     public static string Where(string name) => $"RedisSentinel \"{name}\"";
 
-    public static Violations Check(string name, RedisSentinelArgs args)
+    public static Violations Check(string resourceName, RedisSentinelArgs args)
     {
-        var violations = new Violations(Where(name));
+        var name = args.Name ?? resourceName;
+        var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), violations);
         CheckMasterName(args.MasterName, violations);
         CheckCounts(args, violations);

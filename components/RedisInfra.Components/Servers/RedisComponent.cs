@@ -7,6 +7,10 @@ namespace RedisInfra.Components;
 /// A deployment with Redis, and how clients connect to it. Resources that use an output wait until the deployment
 /// works. For twemproxy, outputs with a single value describe the first pool.
 /// </summary>
+/// <remarks>
+/// Unit tests only need mocks that return the inputs of each resource as its outputs. Such mocks generate no passwords
+/// and certificates, so set <see cref="RedisComponentArgs.Password"/> if a test needs a password in the outputs.
+/// </remarks>
 public abstract class RedisComponent : ComponentResource
 {
     private protected RedisComponent(

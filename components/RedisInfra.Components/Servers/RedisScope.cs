@@ -62,7 +62,7 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
     {
         if (Args.Monitoring is null)
             return null;
-        return NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
+        return NetworkPolicies.Pods([Labels.ExporterSelector(ObjectName(Exporter.Role))], ports);
     }
 
     /// <summary>Allows connections from backups and restores to the servers. A pool does that for its shards.</summary>

@@ -26,7 +26,11 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// </summary>
     private Resource? _prerequisite;
 
+    /// <summary>The name in Kubernetes, which other components of the stack may have, too.</summary>
     public string Name => name;
+
+    /// <summary>The <see cref="Name"/> of <see cref="TopComponent"/>.</summary>
+    protected virtual string DeploymentName => name;
 
     /// <summary>The component.</summary>
     public ComponentResource Parent => parent;
@@ -34,7 +38,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     public abstract ComponentArgs Args { get; }
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
-    public string Subject => $"{parent.GetType().Name} \"{name}\"";
+    public string Subject => $"{parent.GetType().Name} \"{parent.GetResourceName()}\"";
 
     /// <summary>The component that the program declares: this component, or the pool that has it as a shard.</summary>
     public virtual Resource TopComponent => parent;
@@ -55,7 +59,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     public KubernetesTargetArgs Kubernetes => new()
     {
         Namespace = Namespace,
-        Deployment = TopComponent.GetResourceName(),
+        Deployment = DeploymentName,
         Context = Access.Context,
         Kubeconfig = Access.Kubeconfig,
     };
@@ -130,8 +134,14 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         return options;
     }
 
-    /// <summary>The name of a child's resource.</summary>
-    public string ChildName(string role) => $"{Name}-{role}";
+    /// <summary>The Pulumi name of a child. A URN has the types of the parents, but not their names.</summary>
+    public string ChildName(string role) => $"{parent.GetResourceName()}-{role}";
+
+    /// <summary>The Pulumi name of a child that is called after an <see cref="ObjectName"/>.</summary>
+    public string ChildNameFor(string objectName) => ChildName(objectName[(Name.Length + 1)..]);
+
+    /// <summary>The name of an object in Kubernetes.</summary>
+    public string ObjectName(string role) => $"{Name}-{role}";
 
     /// <summary>The metadata of one of the component's objects.</summary>
     public ObjectMetaArgs Meta(Input<string> objectName, IEnumerable<KeyValuePair<string, string>> labels) =>

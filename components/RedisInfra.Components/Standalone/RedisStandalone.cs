@@ -11,10 +11,13 @@ public sealed class RedisStandalone : RedisComponent
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:RedisStandalone";
 
-    /// <summary>
-    /// Declares the server <paramref name="name"/>, which is also the name of its Service. A preview shows what a crash
-    /// can lose.
-    /// </summary>
+    /// <summary>Declares the server. A preview shows what a crash can lose.</summary>
+    /// <param name="name">
+    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
+    /// </param>
+    /// <param name="args">The settings.</param>
+    /// <param name="options">Pulumi's options, such as Parent and Protect.</param>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public RedisStandalone(string name, RedisStandaloneArgs args, ComponentResourceOptions? options = null)
@@ -51,7 +54,7 @@ public sealed class RedisStandalone : RedisComponent
     private RedisStandaloneScope Validate(string name, RedisStandaloneArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
-        var spec = RedisStandaloneSpec.From(name, args);
+        var spec = RedisStandaloneSpec.From(args.Name ?? name, args);
         var warnings = RedisStandaloneValidation.Warn(spec);
         SecurityWarnings.Check(args, warnings);
         ServerRules.WarnOfStorage("", args, warnings);

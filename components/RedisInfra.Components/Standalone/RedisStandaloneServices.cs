@@ -26,12 +26,12 @@ internal static class RedisStandaloneServices
     /// </summary>
     public static Resource DeclareRestore(RedisStandaloneScope scope, RestoreJob restore, Resource server)
     {
-        var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
+        var name = scope.ObjectName(RestoreJob.RoleOf(pool: null));
         var args = ServiceBuilder.Client(
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
             scope.Meta(name, Labels.Create(scope.Name, "restore")), Labels.WithoutName(scope.Spec.ServerSelector),
             scope.Credentials.Ports.ServicePorts());
-        var service = new Service($"{name}-service", args, scope.Child(server));
+        var service = new Service(scope.ChildNameFor($"{name}-service"), args, scope.Child(server));
         // Mocks of users' tests may return no spec.
         var ip = service.Spec.Apply(spec => spec?.ClusterIP ?? "");
         return restore.DeclareImport(service, new HostAliasArgs { Ip = ip, Hostnames = scope.Host });

@@ -11,9 +11,10 @@ internal static class RedisStandaloneValidation
 
     public static string Where(string name) => $"RedisStandalone \"{name}\"";
 
-    public static Violations Check(string name, RedisStandaloneArgs args)
+    public static Violations Check(string resourceName, RedisStandaloneArgs args)
     {
-        var violations = new Violations(Where(name));
+        var name = args.Name ?? resourceName;
+        var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, name, violations);
         ServerRules.Check(args, name, s_managed, violations);
         ServiceRules.Check("Service", args.Service, violations);

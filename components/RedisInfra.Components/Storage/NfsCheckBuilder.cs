@@ -79,7 +79,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     /// <summary>A pod with only the agent. It has the user of the servers, and may run on the same nodes.</summary>
     private PodTemplateSpecArgs Template()
     {
-        var name = scope.ChildName(PodLayout.NfsCheckCommand);
+        var name = scope.ObjectName(PodLayout.NfsCheckCommand);
         var pod = scope.Args.Pod;
         // The component's own ServiceAccount doesn't exist yet.
         var spec = PodBuilder.Spec(pod.ServiceAccount ?? "default", graceSeconds: 0, scope.Args);

@@ -17,7 +17,7 @@ internal static class ReplicatedShards
         TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
-            shard.Pod, Args(scope, ring, auth, drain),
+            scope.ChildNameFor(shard.Pod), Args(scope, ring, shard, auth, drain),
             new ComponentResourceOptions { Parent = scope.Parent, Protect = false }))];
         scope.Children.AddRange(shards);
         return shards;
@@ -52,11 +52,13 @@ internal static class ReplicatedShards
         return string.Join(' ', addresses);
     });
 
-    private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
+    private static RedisSentinelArgs Args(
+        TwemproxyScope scope, RingLayout ring, RingShard shard, RedisAuth auth, Drain drain)
     {
         var args = Shape(ring);
+        args.Name = shard.Pod;
         args.Pool = new EnclosingPool(
-            scope.Parent, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
+            scope.Parent, scope.Name, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
             Labels.ProxySelector(scope.Name), scope.RequirableKeys);
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;

@@ -15,9 +15,13 @@ public sealed class TwemproxyPool : RedisComponent
     /// <summary>The option that makes StackExchange.Redis avoid the commands that twemproxy lacks.</summary>
     private const string ProxyOption = ",proxy=Twemproxy";
 
-    /// <summary>
-    /// Declares the proxies <paramref name="name"/> and their shards. This is also the name of the Service for clients.
-    /// </summary>
+    /// <summary>Declares the proxies and their shards.</summary>
+    /// <param name="name">
+    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
+    /// </param>
+    /// <param name="args">The settings.</param>
+    /// <param name="options">Pulumi's options, such as Parent and Protect.</param>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public TwemproxyPool(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options = null)
@@ -26,9 +30,10 @@ public sealed class TwemproxyPool : RedisComponent
         var scope = Validate(name, args, options);
 
         TwemproxyPreflight.Declare(scope, options);
-        var auth = RedisAuth.Create(scope, args.Password, scope.Layout.AuthSecretName, Labels.Create(name, "auth"));
+        var auth = RedisAuth.Create(
+            scope, args.Password, scope.Layout.AuthSecretName, Labels.Create(scope.Name, "auth"));
         scope.Credentials = TwemproxyUsers.Declare(scope, auth);
-        var account = PodBuilder.Account(scope, Labels.Create(name, "account"));
+        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
         var shardNames = ProxyServices.Shards(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
         ProxyServices.DeclarePolicies(scope);
@@ -47,7 +52,7 @@ public sealed class TwemproxyPool : RedisComponent
         ProxyMonitoring.Declare(scope, proxies);
 
         SetOutputs(scope, auth, lastStep);
-        Rollout.DeclareForProxies(scope, Labels.ProxySelector(name));
+        Rollout.DeclareForProxies(scope, Labels.ProxySelector(scope.Name));
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -77,8 +82,8 @@ public sealed class TwemproxyPool : RedisComponent
     private TwemproxyScope Validate(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
-        var spec = TwemproxySpec.From(name, args);
-        this.Warn(TwemproxyValidation.Warn(name, args));
+        var spec = TwemproxySpec.From(args.Name ?? name, args);
+        this.Warn(TwemproxyValidation.Warn(spec.Name, args));
         return new TwemproxyScope(this, args, spec, target);
     }
 

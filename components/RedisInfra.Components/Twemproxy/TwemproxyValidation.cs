@@ -8,9 +8,10 @@ internal static class TwemproxyValidation
 {
     public static string Where(string name) => $"TwemproxyPool \"{name}\"";
 
-    public static Violations Check(string name, TwemproxyPoolArgs args)
+    public static Violations Check(string resourceName, TwemproxyPoolArgs args)
     {
-        var violations = new Violations(Where(name));
+        var name = args.Name ?? resourceName;
+        var violations = new Violations(Where(resourceName));
         CheckName(name, args, violations);
         if (args.Pools.Count == 0)
             violations.AddMissing("Pools", "The proxies need at least one pool.", "Add a pool.");

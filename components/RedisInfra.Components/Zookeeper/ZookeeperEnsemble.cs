@@ -12,9 +12,13 @@ public sealed class ZookeeperEnsemble : ComponentResource
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:ZookeeperEnsemble";
 
-    /// <summary>
-    /// Declares the ensemble <paramref name="name"/>, which is also the name of the Service for clients.
-    /// </summary>
+    /// <summary>Declares the ensemble.</summary>
+    /// <param name="name">
+    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
+    /// </param>
+    /// <param name="args">The settings.</param>
+    /// <param name="options">Pulumi's options, such as Parent and Protect.</param>
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public ZookeeperEnsemble(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options = null)
@@ -75,7 +79,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     private ZookeeperScope Validate(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options)
     {
         var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
-        var spec = ZookeeperSpec.From(name, args);
+        var spec = ZookeeperSpec.From(args.Name ?? name, args);
         var warnings = ZookeeperValidation.Warn(spec);
         ZookeeperValidation.WarnOfAttacks(args, warnings);
         this.Warn(warnings);

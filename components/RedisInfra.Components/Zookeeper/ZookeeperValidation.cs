@@ -34,9 +34,10 @@ internal static class ZookeeperValidation
 
     public static string Where(string name) => $"ZookeeperEnsemble \"{name}\"";
 
-    public static Violations Check(string name, ZookeeperEnsembleArgs args)
+    public static Violations Check(string resourceName, ZookeeperEnsembleArgs args)
     {
-        var violations = new Violations(Where(name));
+        var name = args.Name ?? resourceName;
+        var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, name, violations);
         violations.RequireOdd(
             "Servers", args.Servers, 1, ZookeeperDefaults.MaxServers,

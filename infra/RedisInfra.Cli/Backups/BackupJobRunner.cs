@@ -41,7 +41,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         }
 
         var records = await ReadStateAsync(parsed, cancellationToken);
-        await Target.ShowAsync(console, [Choose(records.Backups, parsed.GetValue(Name)).Pods], cancellationToken);
+        await Target.ShowAsync(console, [Choose(records, parsed.GetValue(Name)).Pods], cancellationToken);
         return await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
     }
 
@@ -57,7 +57,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
     {
         var records = await ReadStateAsync(parsed, cancellationToken);
-        var record = Choose(records.Backups, parsed.GetValue(Name));
+        var record = Choose(records, parsed.GetValue(Name));
         if (command is [BackupLayout.RunCommand])
             records.Deployments.FirstOrDefault(deployment => deployment.Backups.Contains(record))?.RequireStarted();
         await using var client = await record.Pods.ConnectAsync(cancellationToken);
@@ -96,18 +96,21 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     private Task<StackRecords> ReadStateAsync(ParseResult parsed, CancellationToken cancellationToken) =>
         StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
 
-    private static DeployedBackups Choose(IReadOnlyList<DeployedBackups> records, string? name)
+    private static DeployedBackups Choose(StackRecords records, string? name)
     {
-        if (records.Where(record => name is null || record.Name == name).ToList() is [var only])
-            return only;
-        if (records is [])
+        var all = records.Deployments
+            .SelectMany(deployment => deployment.Backups.Select(backups => (deployment, backups))).ToList();
+        var matches = all.FindAll(entry => name is null || name == entry.deployment.Qualifier + entry.backups.Name);
+        if (matches is [var only])
+            return only.backups;
+        if (all is [])
         {
             throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                 "backup", "No deployment of this stack has backups.", remedy: "Declare backups, and run up."));
         }
 
-        var text = name is null ? "Several deployments have backups." : $"\"{name}\" has no backups.";
-        var names = string.Join(", ", records.Select(record => record.Name));
+        var text = name is null ? "Several deployments have backups." : $"No backups have the name \"{name}\".";
+        var names = string.Join(", ", all.Select(entry => entry.deployment.Qualifier + entry.backups.Name));
         throw new DiagnosticException(
             CommandLineErrors.InvalidOption.At("backup", text, remedy: $"Name one of {names}."));
     }

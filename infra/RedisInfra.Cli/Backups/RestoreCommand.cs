@@ -69,10 +69,13 @@ internal sealed class RestoreCommand(IAnsiConsole console)
     {
         var all = records.Deployments
             .SelectMany(deployment => deployment.Restores.Select(restore => (deployment, restore))).ToList();
-        if (all.FindAll(entry => entry.restore.Name == name || entry.deployment.Name == name) is [var only])
+        var matches = all.FindAll(entry => name == entry.deployment.Qualifier + entry.restore.Name
+            || name == entry.deployment.QualifiedName);
+        if (matches is [var only])
             return only;
+        var known = all.ConvertAll(entry => entry.deployment.Qualifier + entry.restore.Name);
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-            name, StackRecords.DescribeUnknown(name, all.ConvertAll(entry => entry.restore.Name)),
+            name, StackRecords.DescribeUnknown(name, known),
             remedy: "Name a deployment with Redis, or NAME-POOL for a pool."));
     }
 

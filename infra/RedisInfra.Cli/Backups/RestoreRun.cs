@@ -42,7 +42,7 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
     /// <summary>The deployment's backups; null if none are declared.</summary>
     public DeployedBackups? Backups { get; init; }
 
-    private string Name => RestoreSecret.OwnerOf(inputs.Spec.Name);
+    private string Name => deployment.Qualifier + RestoreSecret.OwnerOf(inputs.Spec.Name);
 
     public async Task RestoreAsync(RestoreOptions options, CancellationToken cancellationToken)
     {

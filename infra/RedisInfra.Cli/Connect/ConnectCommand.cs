@@ -50,9 +50,8 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         if (Check(parsed).ToList() is [_, ..] violations)
             throw new DiagnosticException([.. violations]);
 
-        var name = parsed.GetRequiredValue(_name);
         var words = parsed.GetValue(_command) ?? [];
-        var location = await FindLocationAsync(parsed, name, cancellationToken);
+        var (name, location) = await FindAsync(parsed, parsed.GetRequiredValue(_name), cancellationToken);
         try
         {
             await using var client = await location.ConnectAsync(cancellationToken);
@@ -101,23 +100,18 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         }
     }
 
-    private async Task<PodLocation> FindLocationAsync(
+    private async Task<(string Name, PodLocation Location)> FindAsync(
         ParseResult parsed, string name, CancellationToken cancellationToken)
     {
         if (parsed.GetValue(_namespace) is { } @namespace)
-            return new PodLocation(@namespace, parsed.GetValue(_context), null);
+            return (name, new PodLocation(@namespace, parsed.GetValue(_context), null));
 
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
-        records.Deployments.FirstOrDefault(deployment => deployment.Name == name)?.RequireStarted();
-        if (records.Locations.Where(deployment => deployment.Name == name).ToList() is [var only])
-            return only.Location;
-
-        var names = records.Locations.Select(deployment => deployment.Name).Order(StringComparer.Ordinal);
-        throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-            name,
-            StackRecords.DescribeUnknown(name, [.. names]),
-            remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or `redisinfra "
-                + "connect --namespace`, or deploy it with `up`."));
+        var deployment = records.Find(name);
+        deployment.RequireStarted();
+        var location = deployment.Location
+            ?? throw new DiagnosticException(CommandLineErrors.FirstUpdateUnfinished.At(name));
+        return (deployment.Name, location);
     }
 }

@@ -106,13 +106,13 @@ internal sealed record ObjectReview(
         try
         {
             var observation = await location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
-            return From(deployment.Name, declaration, observation);
+            return From(deployment.ResourceName, declaration, observation);
         }
         catch (Exception failure)
             when (failure is DiagnosticException || MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
             // The provider makes the same observation in the preview, and reports why it fails.
-            return None with { NeedPreflight = [deployment.Name] };
+            return None with { NeedPreflight = [deployment.ResourceName] };
         }
     }
 }

@@ -43,11 +43,28 @@ internal sealed class DeployedComponent
         _byParent = byParent;
         _resources = [.. Below(component)];
         var preflight = byParent[component.Urn].FirstOrDefault(child => child.Type == PreflightType);
+        Name = (preflight?.Inputs["kubernetes"]?["deployment"] as JsonValue)?.ToString() ?? component.Name;
         Location = ReadLocation(preflight);
         Declaration = ReadDeclaration(preflight);
     }
 
-    public string Name => _component.Name;
+    /// <summary>The name in Kubernetes, which other deployments of the stack may have, too.</summary>
+    public string Name { get; }
+
+    /// <summary>The Pulumi name, which is the key in a stack file. Previews show this name.</summary>
+    public string ResourceName => _component.Name;
+
+    /// <summary>
+    /// The prefix that tells deployments with the same name apart: "NAMESPACE/", or "PULUMI-NAME/" if their namespaces
+    /// have the same name, too. It is empty if the name is unique.
+    /// </summary>
+    public string Qualifier { get; private set; } = "";
+
+    /// <summary>
+    /// The name for messages and commands. Agents and the provider print commands without a qualifier, so a shared name
+    /// alone must select no deployment, even if it is the Pulumi name of one.
+    /// </summary>
+    public string QualifiedName => Qualifier + Name;
 
     /// <summary>Null until the preflight of the first update has passed.</summary>
     public PodLocation? Location { get; }
@@ -88,7 +105,19 @@ internal sealed class DeployedComponent
         var components = resources.Where(IsComponent).ToList();
         var urns = components.Select(component => component.Urn).ToHashSet();
         var topLevel = components.Where(component => !urns.Contains(component.Parent));
-        return [.. topLevel.Select(component => new DeployedComponent(component, byParent))];
+        var deployments = topLevel.Select(component => new DeployedComponent(component, byParent)).ToList();
+        foreach (var sameName in deployments.GroupBy(deployment => deployment.Name).Where(group => group.Count() > 1))
+        {
+            var namespaces = sameName.Select(deployment => deployment.Location?.Namespace).OfType<string>();
+            var namespacesDiffer = namespaces.Distinct().Count() == sameName.Count();
+            foreach (var deployment in sameName)
+            {
+                var prefix = namespacesDiffer ? deployment.Location!.Namespace : deployment.ResourceName;
+                deployment.Qualifier = $"{prefix}/";
+            }
+        }
+
+        return deployments;
     }
 
     /// <summary>Refuses a command that needs running servers if the deployment is stopped.</summary>
@@ -96,7 +125,7 @@ internal sealed class DeployedComponent
     public void RequireStarted()
     {
         if (IsStopped)
-            throw new DiagnosticException(StopErrors.Stopped.At(Name));
+            throw new DiagnosticException(StopErrors.Stopped.At(QualifiedName));
     }
 
     /// <summary>The topologies, with their passwords unless these are encrypted.</summary>

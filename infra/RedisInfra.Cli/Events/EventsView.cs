@@ -59,11 +59,14 @@ internal static class EventsView
 
     private static void ShowEvents(IAnsiConsole console, EventTimeline timeline)
     {
-        var podWidth = timeline.Entries.Max(entry => entry.Source.Pod.Length);
+        var podWidth = timeline.Entries.Max(entry => entry.Source.QualifiedPod.Length);
         var nameWidth = Math.Max("EVENT".Length, timeline.Entries.Max(entry => entry.Event.Name.Length));
         ShowRow(console, Columns("TIME (UTC)", "POD", "EVENT"), "REASON", "bold");
         foreach (var (source, entry) in timeline.Entries)
-            ShowRow(console, Columns(Format(entry.Time), source.Pod, entry.Name), entry.Reason, StyleOf(entry.Kind));
+        {
+            var columns = Columns(Format(entry.Time), source.QualifiedPod, entry.Name);
+            ShowRow(console, columns, entry.Reason, StyleOf(entry.Kind));
+        }
 
         string Columns(string time, string pod, string name) =>
             $"{time,-19}  {pod.PadRight(podWidth)}  {name.PadRight(nameWidth)}  ";
@@ -102,7 +105,7 @@ internal static class EventsView
     /// <param name="gaps">The gaps of several pods, with the same kind and reason.</param>
     private static string Describe(List<HistoryGap> gaps)
     {
-        var pods = Amounts.List(gaps.OrderByDescending(gap => gap.Until).Select(gap => gap.Source.Pod));
+        var pods = Amounts.List(gaps.OrderByDescending(gap => gap.Until).Select(gap => gap.Source.QualifiedPod));
         var reason = gaps[0].Reason.TrimEnd('.');
         if (gaps.Max(gap => gap.Until) is { } until)
             return $"note: the history of {pods} is only complete from {Format(until)}, because {reason}.";

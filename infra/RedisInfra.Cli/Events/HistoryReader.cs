@@ -33,7 +33,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
                 return Unread("the deployment has no pods, and only a running pod can tell its history");
 
             await using var client = await location.ConnectAsync(cancellationToken);
-            var reader = new HistoryReader(deployed.Name, location, client, observation);
+            var reader = new HistoryReader(deployed.QualifiedName, location, client, observation);
             return await Concurrently.SelectAsync(names, name => reader.ReadPodAsync(name, cancellationToken));
         }
         catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
@@ -41,7 +41,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
             return Unread(failure.Message);
         }
 
-        PodHistory[] Unread(string reason) => [new(deployed.Name, deployed.Name) { Failure = reason }];
+        PodHistory[] Unread(string reason) => [new(deployed.QualifiedName, deployed.Name) { Failure = reason }];
     }
 
     /// <summary>Kubernetes only keeps the last end of each container, and only as long as the pod exists.</summary>

@@ -7,6 +7,9 @@ namespace RedisInfra.Cli.Events;
 /// <param name="Pod">The pod's name, or the deployment's name if no pod of the deployment is known.</param>
 internal sealed record PodHistory(string Deployment, string Pod)
 {
+    /// <summary>The pod with the qualifier of its deployment, if that has one: "shop/cache-0".</summary>
+    public string QualifiedPod => Deployment[..(Deployment.LastIndexOf('/') + 1)] + Pod;
+
     /// <summary>When the pod was read, on the clock of its Kubernetes cluster; null if no pod is known.</summary>
     public DateTimeOffset? ReadAt { get; init; }
 

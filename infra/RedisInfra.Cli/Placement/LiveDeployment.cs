@@ -22,7 +22,11 @@ namespace RedisInfra.Cli.Placement;
 internal sealed class LiveDeployment(
     DeployedComponent deployed, PodLocation location, Declaration declaration, KubeClient client) : IAsyncDisposable
 {
-    public string Name => deployed.Name;
+    /// <inheritdoc cref="DeployedComponent.QualifiedName"/>
+    public string Name => deployed.QualifiedName;
+
+    /// <inheritdoc cref="DeployedComponent.Qualifier"/>
+    public string Qualifier => deployed.Qualifier;
 
     public string Namespace => location.Namespace;
 
@@ -33,17 +37,20 @@ internal sealed class LiveDeployment(
 
     public KubeClient Client => client;
 
-    public KubernetesSettings Settings => location.Settings with { Deployment = Name };
+    public KubernetesSettings Settings => location.Settings with { Deployment = deployed.Name };
 
     /// <exception cref="DiagnosticException">The state lacks the servers, or the cluster is another one.</exception>
     public static async Task<LiveDeployment> OpenAsync(DeployedComponent deployed, CancellationToken cancellationToken)
     {
         if (deployed is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
-            throw new DiagnosticException(CommandLineErrors.FirstUpdateUnfinished.At(deployed.Name));
+            throw new DiagnosticException(CommandLineErrors.FirstUpdateUnfinished.At(deployed.QualifiedName));
         deployed.RequireStarted();
         // A stopped declaration names no pods, so the servers that still run couldn't be observed.
         if (declaration.IsStopped)
-            throw new DiagnosticException(StopErrors.Stopped.At(deployed.Name, "The deployment is partly stopped."));
+        {
+            throw new DiagnosticException(
+                StopErrors.Stopped.At(deployed.QualifiedName, "The deployment is partly stopped."));
+        }
         return new(deployed, location, declaration, await location.ConnectAsync(cancellationToken));
     }
 

@@ -62,7 +62,7 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
     {
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
-        await Target.ShowAsync(console, records.Locations.Select(entry => entry.Location), cancellationToken);
+        await Target.ShowAsync(console, records.Locations, cancellationToken);
         var node = parsed.GetRequiredValue(_node);
         var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
         List<LiveDeployment> deployments = [];
@@ -71,11 +71,11 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
             foreach (var deployed in records.Deployments)
             {
                 if (deployed.Declaration is { IsStopped: true })
-                    console.WriteLine($"{deployed.Name} is left out, because it is declared as stopped.");
+                    console.WriteLine($"{deployed.QualifiedName} is left out, because it is declared as stopped.");
                 else if (deployed.IsCreated)
                     deployments.Add(await LiveDeployment.OpenAsync(deployed, cancellationToken));
                 else
-                    console.WriteLine($"{deployed.Name} is left out, because its first up hasn't finished.");
+                    console.WriteLine($"{deployed.QualifiedName} is left out, because its first up hasn't finished.");
             }
 
             var replacers = deployments.Select(deployment => new PodReplacer(console, deployment, node));

@@ -61,8 +61,10 @@ internal static class FinalBackupEffects
             reason = "no up of it has succeeded yet, or its deletion has already begun";
 
         // The command runs the Job of a CronJob, and an update creates the CronJobs last.
+        var existing = deletions.Where(step => step.Type == CronJob)
+            .Select(step => Text(step.OldInputs, "metadata", "name"));
         var cronJobs = checks.Select(check => Text(check.OldInputs, SpecJson.InputName, "name"))
-            .Where(name => deletions.Any(step => step.Type == CronJob && step.Name == name)).ToList();
+            .Intersect(existing).ToList();
         var commands = cronJobs.Select(name => $"redisinfra backup run {DeployedBackups.NameOf(name!)}");
         var advice = cronJobs.Count == checks.Count
             ? $"run {Amounts.List(commands)}"

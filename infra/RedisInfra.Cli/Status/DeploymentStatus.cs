@@ -36,9 +36,30 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         DeployedComponent deployment, CancellationToken cancellationToken)
     {
         var status = await ObserveAsync(deployment, cancellationToken);
+        if (deployment.Qualifier.Length > 0)
+            status = status.WithQualifier(deployment.Qualifier);
         if (deployment.Location is not { } location)
             return status;
         return status with { Target = await Target.ResolveAsync(location, cancellationToken) };
+    }
+
+    /// <summary>Deployments with the same name also have pods with the same names, and equal findings.</summary>
+    private DeploymentStatus WithQualifier(string qualifier)
+    {
+        var name = qualifier + Name;
+        var findings = Health.Findings.Select(finding => finding with { Message = Qualify(finding.Message) });
+        return this with
+        {
+            Name = name,
+            Health = Health with { Findings = [.. findings] },
+            Tables = [.. Tables.Select(table => table with { Name = qualifier + table.Name })],
+        };
+
+        Diagnostic Qualify(Diagnostic message)
+        {
+            var namesAPart = message.Where.Length > 0 && message.Where != Name;
+            return message with { Where = namesAPart ? $"{name}: {message.Where}" : name };
+        }
     }
 
     private static async Task<DeploymentStatus> ObserveAsync(

@@ -10,5 +10,7 @@ internal sealed record DamagedServer(PodLocation Location, PodAgent Agent, strin
 {
     public string Pod => Agent.Pod;
 
-    public override string ToString() => $"{Location.Namespace}/{Pod}: {Damage}";
+    public string Id => $"{Location.Namespace}/{Pod}";
+
+    public override string ToString() => $"{Id}: {Damage}";
 }

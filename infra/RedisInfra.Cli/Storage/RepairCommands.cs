@@ -26,7 +26,7 @@ internal static class RepairCommands
         {
             var records = await StateReader.ReadAsync(
                 console, ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
-            await Target.ShowAsync(console, records.Locations.Select(entry => entry.Location), cancellationToken);
+            await Target.ShowAsync(console, records.Locations, cancellationToken);
             return await RepairAsync(
                 console, records, parsed.GetValue(discard), parsed.GetValue(yes), cancellationToken);
         });
@@ -40,10 +40,12 @@ internal static class RepairCommands
         foreach (var finding in others)
             console.WriteLine($"{finding}");
         var hasErrors = others.Exists(finding => finding.Severity == Severity.Error);
-        damaged.RemoveAll(server => discard is not null && discard != server.Pod);
+        damaged.RemoveAll(server => discard is not null && discard != server.Pod && discard != server.Id);
         if (discard is not null && damaged.Count != 1)
         {
             console.WriteLine($"Nothing was changed: {damaged.Count} damaged servers have a pod named {discard}.");
+            if (damaged.Count > 1)
+                console.WriteLine($"Name one of {Amounts.List(damaged.Select(server => server.Id))}.");
             return ExitCodes.Failed;
         }
 

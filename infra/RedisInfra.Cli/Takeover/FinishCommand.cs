@@ -43,12 +43,13 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         if (mayLoseWrites && !parsed.GetValue(_acceptDataLoss))
         {
             throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
-                deployment.Name, "Nothing was deleted, because the old servers may have newer writes.", cause: "",
+                deployment.QualifiedName, "Nothing was deleted, because the old servers may have newer writes.",
+                cause: "",
                 remedy: "Copy their files if you may need these writes. Then add --accept-data-loss."));
         }
 
         if (!parsed.GetValue(_yes))
-            work = await ConfirmAsync(deployment.Name, run, work, cancellationToken);
+            work = await ConfirmAsync(deployment.QualifiedName, run, work, cancellationToken);
 
         try
         {
@@ -57,7 +58,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         catch (Exception failure) when (failure is KubeException or IOException or TimeoutException)
         {
             var interrupted = ServerErrors.ChangeStopped.At(
-                deployment.Name,
+                deployment.QualifiedName,
                 "The removal of the old installation has stopped half way.",
                 cause: StoppedException.Explain(failure),
                 remedy: "Correct the cause, and run the command again: it continues.");

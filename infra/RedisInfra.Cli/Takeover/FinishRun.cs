@@ -35,7 +35,7 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
         try
         {
             var record = stored!;
-            var usage = await StackUsage.ReadAsync(stack, deployment.Name, takeover, record, client, cancellationToken);
+            var usage = await StackUsage.ReadAsync(stack, deployment, takeover, record, client, cancellationToken);
             var plan = await _old.PlanAsync(deployment.Name, record, usage, cancellationToken);
             if (plan.Refusals.Count > 0)
                 throw new DiagnosticException(plan.Refusals);
@@ -50,7 +50,7 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
     public async Task ExecuteAsync(FinishWork work, Action<string> report, CancellationToken cancellationToken)
     {
         // The password comes first: no update works while passwordSecret names a Secret that is gone.
-        var editor = new StackFileEditor(stack, deployment.Name);
+        var editor = new StackFileEditor(stack, deployment.ResourceName);
         if (work.Usage.Password is { } password)
             await editor.SetPasswordAsync(password, cancellationToken);
         if (work.Record.Stage != TakeoverStage.Finished)

@@ -50,7 +50,7 @@ internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands par
             takeover.SiteIn(client), takeover.Request, TimeProvider.System, Report, WarnAsync);
         var record = await rollback.CheckAsync(cancellationToken);
         if (!record.IsSourceValidAgain)
-            await ConfirmAsync(parsed, deployment.Name, record, cancellationToken);
+            await ConfirmAsync(parsed, deployment.QualifiedName, record, cancellationToken);
 
         await rollback.RunAsync(cancellationToken);
         console.WriteLine($"{TakeoverErrors.RolledBack.Text} {TakeoverErrors.RolledBack.Remedy}");

@@ -15,9 +15,10 @@ namespace RedisInfra.Cli.Takeover;
 internal sealed record StackUsage(StackEntry? Entry, IReadOnlyList<ObjectName> Needed, string? Password)
 {
     public static async Task<StackUsage> ReadAsync(
-        Stack stack, string name, DeployedTakeover takeover, TakeoverRecord record, KubeClient client,
+        Stack stack, DeployedComponent deployment, DeployedTakeover takeover, TakeoverRecord record, KubeClient client,
         CancellationToken cancellationToken)
     {
+        var name = deployment.ResourceName;
         var entry = StackEntry.Find(stack, name);
         var state = StateResource.AllIn(await stack.ReadAsync(mayCreate: false, [], cancellationToken));
         // The state has the Secret of passwordSecret until the next update, so the stack file decides about it.
@@ -33,7 +34,7 @@ internal sealed record StackUsage(StackEntry? Entry, IReadOnlyList<ObjectName> N
             return new(entry, needed, null);
 
         var password = oldSecrets.Contains(source.Name)
-            ? await FindMovablePasswordAsync(client, name, source, cancellationToken)
+            ? await FindMovablePasswordAsync(client, deployment.Name, source, cancellationToken)
             : null;
         if (password is null)
             needed.Add(Secret(source.Name));

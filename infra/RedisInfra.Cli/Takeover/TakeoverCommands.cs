@@ -30,7 +30,7 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
         var deployment = records.Find(parsed.GetRequiredValue(Name));
         var takeover = deployment.FindTakeover()
             ?? throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-                deployment.Name,
+                deployment.QualifiedName,
                 "The deployment has no takeover in the stack's state.",
                 remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients."));
         await Target.ShowAsync(console, [deployment.Location], cancellationToken);

@@ -32,11 +32,11 @@ internal sealed record DeploymentUsage(string Name, IReadOnlyList<ShardUsage> Sh
             var masters = ShardMaster.AllIn(deployment.Declaration, await deployment.ObserveAsync(cancellationToken));
             var shards = await Concurrently.SelectAsync(
                 masters, master => ReadShardAsync(deployment, master, reader, cancellationToken));
-            return new(deployed.Name, shards);
+            return new(deployed.QualifiedName, shards);
         }
         catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
         {
-            return new(deployed.Name, [], failure.Message);
+            return new(deployed.QualifiedName, [], failure.Message);
         }
     }
 

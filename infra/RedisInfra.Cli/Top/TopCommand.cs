@@ -52,8 +52,8 @@ internal sealed class TopCommand(IAnsiConsole console)
         foreach (var deployed in Choose(records, parsed.GetValue(_name)))
         {
             await parsed.InvocationConfiguration.Error.WriteLineAsync(
-                $"{deployed.Name}: measuring the load for {Amounts.About(reader.LoadTime)}, then scanning keys for up "
-                + $"to {Amounts.About(reader.ScanTime)}.");
+                $"{deployed.QualifiedName}: measuring the load for {Amounts.About(reader.LoadTime)}, then scanning "
+                + $"keys for up to {Amounts.About(reader.ScanTime)}.");
             usages.Add(await DeploymentUsage.ReadAsync(deployed, reader, cancellationToken));
         }
 

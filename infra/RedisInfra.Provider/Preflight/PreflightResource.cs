@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental.Provider;
@@ -24,6 +25,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly SupplyCheck _supply = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log);
+    private readonly ConcurrentDictionary<(KubeTarget Target, string Name), Urn> _declared = new();
 
     /// <summary>
     /// Checks a new deployment here, and not in Check. The engine stops at the first Check that fails, but runs
@@ -50,6 +52,8 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         CancellationToken cancellationToken)
     {
         var bag = request.NewInputs.Remove(ForcedUpdate.Name);
+        if (FindDuplicate(request) is { } duplicate)
+            failures.Add(new CheckFailure("", $"{duplicate}"));
         if (failures.Count == 0)
         {
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
@@ -109,6 +113,19 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     {
         await new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
         await FormerSets.ReportPvcsAsync(environment, log, urn, inputs.Bag, cancellationToken);
+    }
+
+    /// <summary>In other languages than C#, each component is constructed alone, and can't see the others.</summary>
+    private Diagnostic? FindDuplicate(CheckRequest request)
+    {
+        if (KubernetesSettings.In(request.NewInputs) is not { Deployment: { } name } settings)
+            return null;
+        if (_declared.GetOrAdd((settings.Target, name), request.Urn).Equals(request.Urn))
+            return null;
+        return ArgumentErrors.Duplicate.At(
+            DeploymentNeeds.From(request.NewInputs).Subject,
+            $"The stack has another deployment \"{name}\" in namespace \"{settings.Namespace}\".",
+            remedy: "Give the component that isn't deployed yet another name or another namespace.");
     }
 
     /// <summary>Unlike a check, an update needs an answer, because the next steps revert what differs.</summary>

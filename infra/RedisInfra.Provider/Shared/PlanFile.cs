@@ -24,7 +24,7 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
             return null;
         var saved = SavedPlan.Read(Followed, File.ReadAllText);
         saved.RequireStack(Followed, SavedPlan.StackOf($"{urn}"));
-        return saved.Plans.GetValueOrDefault(key);
+        return saved.Plans.GetValueOrDefault(EntryOf(urn, key));
     }
 
     /// <summary>The plan that this command's preview has shown; null if it has shown none.</summary>
@@ -35,7 +35,7 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
             return null;
         await using var file = await LockAsync(SaveTo, cancellationToken);
         var saved = await ReadAsync(file, urn, cancellationToken);
-        return saved.Plans.GetValueOrDefault(key);
+        return saved.Plans.GetValueOrDefault(EntryOf(urn, key));
     }
 
     /// <summary>Saves the plan that must run, which is the followed one if there is one.</summary>
@@ -54,7 +54,18 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
 
         file.SetLength(0);
         await using var writer = new StreamWriter(file);
-        await writer.WriteAsync((saved with { Plans = saved.Plans.SetItem(key, plan) }).ToJson());
+        await writer.WriteAsync((saved with { Plans = saved.Plans.SetItem(EntryOf(urn, key), plan) }).ToJson());
+    }
+
+    /// <summary>
+    /// Deployments in two Kubernetes clusters can have the same namespace and name, so an entry begins with the part of
+    /// the Pulumi name that NAME-drain and NAME-topology share.
+    /// </summary>
+    private static string EntryOf(Urn urn, string key)
+    {
+        var resourceName = $"{urn}".Split("::")[^1];
+        var owner = string.Join('-', resourceName.Split('-').SkipLast(1));
+        return $"{owner}: {key}";
     }
 
     private static async Task<SavedPlan> ReadAsync(FileStream file, Urn urn, CancellationToken cancellationToken)

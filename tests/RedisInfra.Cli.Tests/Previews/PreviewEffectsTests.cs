@@ -129,7 +129,7 @@ public sealed class PreviewEffectsTests
     {
         AddRemovalWithBackups($""" "name": "orders-backup", "beforeChanges": {beforeChanges} """);
         if (created.Contains("CronJob"))
-            Add("delete", "kubernetes:batch/v1:CronJob", "orders-backup", "{}", null);
+            Add("delete", "kubernetes:batch/v1:CronJob", "a", """{ "metadata": { "name": "orders-backup" } }""", null);
         if (created.Contains("HealthCheck"))
             Add("delete", "redisinfra:index:HealthCheck", "orders-last-check", "{}", null);
 

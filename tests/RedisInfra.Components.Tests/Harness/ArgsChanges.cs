@@ -69,6 +69,7 @@ internal static class ArgsChanges
         ["NetworkPolicy"] = args => args.NetworkPolicy = false,
         ["CreateNamespace"] = args => args.CreateNamespace = true,
         ["Stopped"] = args => args.Stopped = true,
+        ["Name"] = args => args.Name = "other",
         ["Namespace"] = args => args.Namespace = "data",
         ["ImagePullPolicy"] = args => args.ImagePullPolicy = "Always",
         ["ImagePullSecrets"] = args => args.ImagePullSecrets = "registry",
@@ -162,6 +163,7 @@ internal static class ArgsChanges
     /// <summary>All that a program declared.</summary>
     public static string Declared(ClusterRun run) => string.Join("---\n", run.Mocks.Requests
         .OrderBy(request => request.Name, StringComparer.Ordinal)
+        .ThenBy(request => request.Type, StringComparer.Ordinal)
         .Select(request => $"{request.Type} {request.Name}\n{ManifestYaml.Write(request.Inputs)}"));
 
     /// <summary>Fails unless the two programs declare different things.</summary>

@@ -45,6 +45,16 @@ public sealed class PlanFileTests : IDisposable
     public void DefaultPath_Always_IsNamedAfterAnotherProcess() =>
         Assert.Matches($@"-(?!{Environment.ProcessId}\.)[1-9]\d*\.json$", DefaultPlanPath.Prepare());
 
+    [Fact]
+    public async Task FindShown_SameNamespaceAndNameInAnotherRegion_FindsItsOwnPlan()
+    {
+        var file = OfEngine(Environment.ProcessId);
+        await file.BindAsync(TopologyBags.Drain, Key, "own", default);
+        await file.BindAsync(new($"{TopologyBags.Drain}".Replace("::cache", "::west-cache")), Key, "other", default);
+
+        Assert.Equal("own", await file.FindShownAsync(TopologyBags.Topology, Key, default));
+    }
+
     private static Task<string?> FindAsync(PlanFile file) => file.FindShownAsync(TopologyBags.Drain, Key, default);
 
     private PlanFile OfEngine(int id) => new(DefaultPlanPath.Prepare(_folder, id));
