@@ -70,13 +70,9 @@ internal sealed class StackFile
         var version = args is RedisComponentArgs ? Version(reader) : null;
         var deployment = new DeploymentReader(reader, _site with { Version = version });
         deployment.Fill(args);
-        var secret = PasswordSecret(reader);
         CheckIdleKeys(args, reader);
         deployment.Report(await topology.Check(name, args).AllAsync());
-        return new StackDeployment(name, topology, args, secret, reader.Text("namespace") ?? _site.Namespace)
-        {
-            Protect = reader.Flag("protect"),
-        };
+        return new StackDeployment(name, topology, (ComponentArgs)args) { Protect = reader.Flag("protect") };
     }
 
     /// <summary>
@@ -104,18 +100,6 @@ internal sealed class StackFile
         }
 
         return text;
-    }
-
-    private static (string Name, string Key)? PasswordSecret(ObjectReader reader)
-    {
-        if (reader.Group("passwordSecret") is not { Exists: true } group)
-            return null;
-        if (reader.Has("password"))
-            reader.Findings.AddConflict(group.Path, "`password` is set", "A deployment has only one password.");
-
-        foreach (var missing in new[] { "name", "key" }.Where(key => !group.Has(key)))
-            group.Missing(missing, "The password is the value of one key of a Secret.");
-        return group.Text("name") is { } name && group.Text("key") is { } key ? (name, key) : null;
     }
 
     /// <summary>

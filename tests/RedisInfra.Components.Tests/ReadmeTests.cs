@@ -21,7 +21,7 @@ public sealed partial class ReadmeTests
 
     [Fact]
     public void PublicTypes_AreFewEnoughToReadAtOnce() =>
-        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 58);
+        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 59);
 
     /// <summary>The README's example, line by line, is the method below: it compiles and runs.</summary>
     [Fact]

@@ -88,7 +88,7 @@ public sealed class RedisProgramTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => RunAsync(OfSecret("standalone", "password")));
 
         Assert.All(
-            ["RI1141 redis-infra:redis.orders.passwordSecret: ", "data/shop", "\"password\"", ": redis-password."],
+            ["RI1141 RedisStandalone \"orders\": ", "data/shop", "\"password\"", ": redis-password."],
             part => Assert.Contains(part, failure.ToString()));
     }
 

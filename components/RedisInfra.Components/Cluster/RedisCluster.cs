@@ -24,6 +24,7 @@ public sealed class RedisCluster : RedisComponent
     public RedisCluster(string name, RedisClusterArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
+        args = ExistingPassword.Resolve(this, args);
         var scope = Validate(name, args, options);
 
         ClusterPreflight.Declare(scope, options);

@@ -25,6 +25,7 @@ public sealed class RedisSentinel : RedisComponent
     public RedisSentinel(string name, RedisSentinelArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
+        args = ExistingPassword.Resolve(this, args);
         var scope = Validate(name, args, options);
 
         RedisSentinelPreflight.Declare(scope, options);

@@ -30,6 +30,8 @@ public abstract class RedisComponentArgs : ComponentArgs
     [OnChange(ChangeKind.Live)]
     public Input<string>? Password { get; set; }
 
+    internal override Input<string>? DeclaredPassword { get => Password; set => Password = value; }
+
     /// <summary>
     /// A second password that is accepted for the default user. Set it to the old password when you change
     /// <see cref="Password"/>, and remove it when all applications use the new password.

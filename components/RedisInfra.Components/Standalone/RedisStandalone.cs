@@ -23,6 +23,7 @@ public sealed class RedisStandalone : RedisComponent
     public RedisStandalone(string name, RedisStandaloneArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
+        args = ExistingPassword.Resolve(this, args);
         var scope = Validate(name, args, options);
 
         RedisStandalonePreflight.Declare(scope, options);

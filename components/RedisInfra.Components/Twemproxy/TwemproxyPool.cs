@@ -27,6 +27,7 @@ public sealed class TwemproxyPool : RedisComponent
     public TwemproxyPool(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
+        args = ExistingPassword.Resolve(this, args);
         var scope = Validate(name, args, options);
 
         TwemproxyPreflight.Declare(scope, options);

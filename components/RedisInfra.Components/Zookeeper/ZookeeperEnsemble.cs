@@ -24,6 +24,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     public ZookeeperEnsemble(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
+        args = ExistingPassword.Resolve(this, args);
         var scope = Validate(name, args, options);
 
         ZookeeperPreflight.Declare(scope, options);

@@ -61,6 +61,8 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string>? Password { get; set; }
 
+    internal override Input<string>? DeclaredPassword { get => Password; set => Password = value; }
+
     /// <summary>
     /// Encryption with TLS, for clients at port 2182, and among the servers. Changes restart the pods one after
     /// another. With <see cref="RedisTlsArgs.PlainText"/>, clients can also use port 2181, and servers accept TLS from

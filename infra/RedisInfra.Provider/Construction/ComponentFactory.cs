@@ -28,6 +28,15 @@ internal static class ComponentFactory
         request.Options.DependsOn.Add(await inputs.SourcesOfPlainValuesAsync());
         var declared = component.Declare(request.Name, args, request.Options);
 
+        // A password from a Secret can only be refused after the component has read it.
+        var response = RespondAsync(component, declared);
+        if (await Task.WhenAny(response, Refusal.First) != response)
+            throw await Refusal.First;
+        return await response;
+    }
+
+    private static async Task<ConstructResponse> RespondAsync(Component component, ComponentResource declared)
+    {
         var outputs = new Dictionary<string, PropertyValue>();
         var dependencies = new Dictionary<string, ISet<Urn>>();
         foreach (var (name, property) in component.Outputs)
@@ -40,10 +49,7 @@ internal static class ComponentFactory
         return new(new Urn(await OutputUtilities.GetValueAsync(declared.Urn)), outputs, dependencies);
     }
 
-    /// <summary>
-    /// Reads the arguments and checks every rule up front. If the component refused an input later, its outputs would
-    /// never get a value.
-    /// </summary>
+    /// <summary>Reads the arguments and checks every rule up front, so that errors name the keys.</summary>
     private static async Task<ResourceArgs> ReadAsync(
         Component component, ConstructRequest request, ComponentInputs inputs)
     {

@@ -70,6 +70,7 @@ internal static class ArgsChanges
         ["CreateNamespace"] = args => args.CreateNamespace = true,
         ["Stopped"] = args => args.Stopped = true,
         ["Name"] = args => args.Name = "other",
+        ["PasswordSecret"] = args => args.PasswordSecret = new() { Name = "shop", Key = "redis" },
         ["Namespace"] = args => args.Namespace = "data",
         ["ImagePullPolicy"] = args => args.ImagePullPolicy = "Always",
         ["ImagePullSecrets"] = args => args.ImagePullSecrets = "registry",
@@ -156,6 +157,7 @@ internal static class ArgsChanges
             // These have tests of their own.
             && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
             && property.PropertyType != typeof(RedisTakeOverArgs)
+            && property.PropertyType != typeof(RedisSecretKeyArgs)
             && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
             : [prefix + property.Name]);

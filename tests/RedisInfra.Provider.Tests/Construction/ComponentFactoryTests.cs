@@ -93,10 +93,23 @@ public sealed class ComponentFactoryTests : IMocks
         Assert.Contains("`kubernetes`", refused.Message);
     }
 
+    [Fact]
+    public async Task Construct_PasswordSecretLacksTheKey_FailsInsteadOfWaitingForItsOutputs()
+    {
+        var inputs = Inputs($$"""{ "passwordSecret": { "name": "shop", "key": "redis" }, {{Storage}} }""");
+
+        var refused = await Assert.ThrowsAnyAsync<Exception>(() => ConstructAsync("RedisStandalone", inputs));
+
+        Assert.StartsWith("RI1141 RedisStandalone \"a\": ", refused.Message);
+    }
+
     Task<(string? id, object state)> IMocks.NewResourceAsync(MockResourceArgs args)
     {
         _created.Add(args);
-        return Task.FromResult<(string?, object)>((args.Name, args.Inputs));
+        var data = ImmutableDictionary<string, object>.Empty.Add("other", "");
+        var secret = args.Inputs.SetItem("data", data).SetItem("metadata", data.Clear());
+        var state = args.Name == "a-password" ? secret : args.Inputs;
+        return Task.FromResult<(string?, object)>((args.Name, state));
     }
 
     Task<object> IMocks.CallAsync(MockCallArgs args) => Task.FromResult<object>(args.Args);
@@ -121,13 +134,16 @@ public sealed class ComponentFactoryTests : IMocks
         string type, PropertyBag inputs, Func<ComponentResourceOptions>? options = null)
     {
         Task<ConstructResponse> construction = null!;
-        await Deployment.TestAsync(this, new TestOptions { IsPreview = true }, async () =>
+        var program = Deployment.TestAsync(this, new TestOptions { IsPreview = true }, async () =>
         {
             var given = options?.Invoke() ?? new();
             given.Parent = new ComponentResource("test:index:Parent", "parent");
             construction = ComponentFactory.ConstructAsync(new($"redisinfra:index:{type}", "a", inputs, given));
             await ((Task)construction).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         });
-        return await construction;
+        await ((Task)program).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var response = await construction.WaitAsync(TimeSpan.FromMinutes(1));
+        await program;
+        return response;
     }
 }
