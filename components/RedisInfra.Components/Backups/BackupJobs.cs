@@ -177,7 +177,7 @@ internal sealed class BackupJobs
                     FailedJobsHistoryLimit = 1,
                     JobTemplate = new JobTemplateSpecArgs
                     {
-                        Metadata = new ObjectMetaArgs { Labels = Inputs.Map(_pod.Labels) },
+                        Metadata = new ObjectMetaArgs { Labels = _scope.Args.LabelsWith(Inputs.Map(_pod.Labels)) },
                         Spec = job,
                     },
                 },

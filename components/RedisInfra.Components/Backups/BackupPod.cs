@@ -115,7 +115,7 @@ internal sealed class BackupPod
             ActiveDeadlineSeconds = size.Apply(known => (int)known.Deadline.TotalSeconds),
             // This retry is for a pod that is evicted. The agent retries all other failures by itself.
             BackoffLimit = 1,
-            Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), annotations, pod),
+            Template = PodBuilder.Template(_scope.Args, new(Labels.Concat(Remote.Labels)), annotations, pod),
         };
     }
 

@@ -28,6 +28,6 @@ internal static class ClusterPod
         var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));
         var labels = Labels.WithSeed(Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard));
-        return PodBuilder.Template(args.Pod, labels, config.Annotations(), spec);
+        return PodBuilder.Template(args, labels, config.Annotations(), spec);
     }
 }

@@ -54,7 +54,7 @@ internal sealed record Exporter(
                     RevisionHistoryLimit = 3,
                     Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(selector) },
                     Template = PodBuilder.Template(
-                        scope.Args.Pod, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope)),
+                        scope.Args, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope)),
                 },
             },
             scope.Child([files, .. before]));

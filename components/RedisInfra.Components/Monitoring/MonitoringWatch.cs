@@ -105,7 +105,7 @@ internal static class MonitoringWatch
             $"{Dashboard.ProductTag(watched)}-{ns}-{scope.Name}.json", Dashboard.Render(scope.Name, ns, watched)));
         _ = new ConfigMap(
             scope.ChildName("dashboard"),
-            new ConfigMapArgs { Metadata = ComponentScope.Meta(name, dashboardNamespace, labels), Data = files },
+            new ConfigMapArgs { Metadata = scope.Meta(name, dashboardNamespace, labels), Data = files },
             scope.Child());
     }
 

@@ -29,7 +29,7 @@ internal sealed class PreflightBuilder
             Subject = scope.Subject,
             Service = scope.Name,
             Pods = $"{Labels.Instance}={scope.Name}",
-            PodLabels = args.Pod.Labels,
+            PodLabels = args.LabelsWith(args.Pod.Labels),
             IsNamespaceDeclared = IsNamespaceDeclared(args.Namespace ?? "", options),
             Immutable = { [ImmutableKeys.Name] = scope.Name, [ImmutableKeys.Namespace] = scope.Namespace },
         };

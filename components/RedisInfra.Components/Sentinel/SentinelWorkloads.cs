@@ -69,7 +69,7 @@ internal static class SentinelWorkloads
         var podLabels = new Dictionary<string, string>(labels);
         if (args.Pool is { } pool)
             podLabels[Labels.Ring] = pool.Ring;
-        var template = PodBuilder.Template(args.Pod, podLabels, config.Annotations(), spec);
+        var template = PodBuilder.Template(args, podLabels, config.Annotations(), spec);
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods, template)
         {
@@ -109,7 +109,7 @@ internal static class SentinelWorkloads
         spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
-            PodBuilder.Template(args.Pod, labels, config.Annotations(), spec));
+            PodBuilder.Template(args, labels, config.Annotations(), spec));
     }
 
     private static AgentPod Pod(

@@ -60,6 +60,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     {
         Namespace = Namespace,
         Deployment = DeploymentName,
+        Labels = Args.DeclaredLabels,
         Context = Access.Context,
         Kubeconfig = Access.Kubeconfig,
     };
@@ -152,12 +153,12 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// manager has a fixed name. By default, the Kubernetes provider gives each Pulumi state another field manager, so
     /// a state that has adopted the object couldn't change or remove the fields that the lost state had set.
     /// </summary>
-    public static ObjectMetaArgs Meta(Input<string> name, Output<string>? ns, InputMap<string> labels)
+    public ObjectMetaArgs Meta(Input<string> name, Output<string>? ns, InputMap<string> labels)
     {
         var metadata = new ObjectMetaArgs
         {
             Name = name,
-            Labels = labels,
+            Labels = Args.LabelsWith(labels),
             Annotations =
             {
                 ["pulumi.com/patchFieldManager"] = DeclaredObject.FieldManager,

@@ -16,6 +16,10 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     [Input("deployment")]
     public Input<string>? Deployment { get; set; }
 
+    /// <summary>The user's labels for the objects that the provider creates.</summary>
+    [Input("labels")]
+    public InputMap<string>? Labels { get; set; }
+
     /// <summary>The context of the kubeconfig.</summary>
     /// <value>The current context unless set.</value>
     [Input("context")]

@@ -40,6 +40,10 @@ internal static class Labels
     /// <summary>The value of the component label of pods that run a proxy.</summary>
     internal const string ProxyComponent = "proxy";
 
+    /// <summary>Whether RedisInfra finds objects by this label, so that users can't set it.</summary>
+    internal static bool IsReserved(string key) =>
+        key is Name or Instance or Component or ManagedBy || key.StartsWith("redisinfra.io/", StringComparison.Ordinal);
+
     /// <summary>The labels of one object of <paramref name="instance"/>.</summary>
     internal static Dictionary<string, string> Create(
         string instance, string component, int? shard = null, string? pool = null)

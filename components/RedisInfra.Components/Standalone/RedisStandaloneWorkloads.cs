@@ -81,6 +81,6 @@ internal static class RedisStandaloneWorkloads
         var spec = pod.RedisSpec(args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args, data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
-        return PodBuilder.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);
+        return PodBuilder.Template(args, scope.Spec.PodLabels, config.Annotations(), spec);
     }
 }

@@ -91,6 +91,6 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
         // The sidecar of a service mesh would keep the pod from ending.
         var labels = Labels.Create(name, PodLayout.NfsCheckCommand);
         labels["sidecar.istio.io/inject"] = "false";
-        return PodBuilder.Template(pod, labels, new() { ["linkerd.io/inject"] = "disabled" }, spec);
+        return PodBuilder.Template(scope.Args, labels, new() { ["linkerd.io/inject"] = "disabled" }, spec);
     }
 }

@@ -17,7 +17,7 @@ internal static class NfsExport
             scope.ChildName(pair.VolumeRole),
             new PersistentVolumeArgs
             {
-                Metadata = ComponentScope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
+                Metadata = scope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
                 Spec = VolumeSpec(nfs, scope.Namespace, pair),
             },
             scope.Child());

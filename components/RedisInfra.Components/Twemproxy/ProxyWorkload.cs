@@ -30,7 +30,7 @@ internal static class ProxyWorkload
         };
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
-            PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec),
+            PodBuilder.Template(scope.Args, labels, config.Annotations(), spec),
             [config.Files, .. dependsOn]);
     }
 

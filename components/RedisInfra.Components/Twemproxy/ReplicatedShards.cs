@@ -78,6 +78,8 @@ internal static class ReplicatedShards
         to.ImagePullPolicy = from.ImagePullPolicy;
         if (from.DeclaredImagePullSecrets is { } secrets)
             to.ImagePullSecrets = secrets;
+        if (from.DeclaredLabels is { } labels)
+            to.Labels = labels;
         to.Agent = from.Agent;
         to.Pod = from.Pod;
         to.Spread = from.Spread;

@@ -81,7 +81,7 @@ internal static class ShardWorkloads
         var spec = pod.RedisSpec(
             TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(selector), config, scope.Args, data);
         spec.Volumes.Add(TwemproxyUsers.ForRing(scope, ring).VolumeForServer(SystemUser.Admin));
-        var template = PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec);
+        var template = PodBuilder.Template(scope.Args, labels, config.Annotations(), spec);
         var pods = ring.Shards.Select(shard => shard.Pod).ToList();
         return new ServerSet(
             scope, ring.Spec.Name, ring.WorkloadName, labels, selector, scope.Layout.ShardsName, pods, template)

@@ -49,7 +49,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         var spec = pod.Spec(ZookeeperDefaults.GraceSeconds, placement, config, Container(scope), scope.Volumes);
         spec.Volumes.Add(Access(scope, tls));
         var labels = scope.LabelsOf(Labels.ZookeeperComponent);
-        var template = PodBuilder.Template(args.Pod, labels, config.Annotations(passwordRevision), spec);
+        var template = PodBuilder.Template(args, labels, config.Annotations(passwordRevision), spec);
         return new ServerSet(
             scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName, scope.Spec.Pods, template)
         {

@@ -68,8 +68,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The spec of its pods.</summary>
     public JsonObject PodSpec => Spec.At("template", "spec")!.AsObject();
 
-    /// <summary>The label selector of its pods.</summary>
-    public string PodSelector => string.Join(',', Labels.Select(label => $"{label.Key}={label.Value}"));
+    /// <summary>The label selector of its pods. It lacks the user's labels, which older pods may not have.</summary>
+    public string PodSelector => string.Join(',', Labels
+        .Where(label => label.Key is "app.kubernetes.io/name" or "app.kubernetes.io/instance")
+        .Select(label => $"{label.Key}={label.Value}"));
 
     private JsonNode? Annotations => Spec.At("template", "metadata", "annotations");
 

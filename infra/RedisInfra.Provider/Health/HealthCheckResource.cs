@@ -88,6 +88,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             throw new DiagnosticException([summary, .. left.Select(finding => finding.ToDiagnostic())]);
         }
 
+        await LabelUpdate.RunAsync(environment, change, cancellationToken);
+
         // The Preflight judges the placement of pods that already exist.
         var hasNewGroups = change.OldInputs?.Spec.HasSameGroupsAs(change.Inputs.Spec) is not true;
         if (hasNewGroups && !change.Inputs.Spec.IsStopped)

@@ -34,10 +34,12 @@ internal static class DeploymentLabels
     /// <summary>The object with the labels. A namespace gets none, because deployments share it.</summary>
     public static JsonObject On(JsonObject value, KubernetesSettings settings)
     {
-        if (settings.Deployment is null || value.Namespace() is null)
+        if (settings.Deployment is null || value.Kind() == "Namespace")
             return value;
         var labelled = value.DeepClone().AsObject();
         var labels = labelled["metadata"]!["labels"] ??= new JsonObject();
+        foreach (var (key, text) in settings.Labels)
+            labels[key] ??= text;
         labels[Name] = settings.Deployment;
         labels[Namespace] = settings.Namespace;
         return labelled;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Provider.Shared;
@@ -13,6 +14,9 @@ internal sealed record KubernetesSettings(
 {
     /// <summary>The name of the deployment; null for a resource that a program declares by itself.</summary>
     public string? Deployment { get; init; }
+
+    /// <summary>The user's labels for all objects. Nothing is ever selected or recognized by these labels.</summary>
+    public ImmutableDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The Secret with the members' CA; null without TLS.</summary>
     public string? CaSecret { get; init; }
@@ -44,6 +48,7 @@ internal sealed record KubernetesSettings(
             KeepsPvcs: map.Text("claimPolicy") != "delete")
         {
             Deployment = map.Text("deployment"),
+            Labels = map.ReadKnown<ImmutableDictionary<string, string>>("labels") ?? [],
             CaSecret = map.Text("caSecret"),
         };
     }

@@ -196,5 +196,5 @@ internal sealed class AliasServices(IKubeClient client, KubernetesSettings kuber
         route.Selector.All(label => (string?)pod["metadata"]?["labels"]?[label.Key] == label.Value);
 
     private bool IsOurs(JsonObject service) =>
-        JsonNode.DeepEquals(service, DeploymentLabels.On(service, kubernetes));
+        JsonNode.DeepEquals(service, DeploymentLabels.On(service, kubernetes with { Labels = [] }));
 }

@@ -71,6 +71,7 @@ internal static class ArgsChanges
         ["Stopped"] = args => args.Stopped = true,
         ["Name"] = args => args.Name = "other",
         ["PasswordSecret"] = args => args.PasswordSecret = new() { Name = "shop", Key = "redis" },
+        ["Labels"] = args => args.Labels.Add("team", "shop"),
         ["Namespace"] = args => args.Namespace = "data",
         ["ImagePullPolicy"] = args => args.ImagePullPolicy = "Always",
         ["ImagePullSecrets"] = args => args.ImagePullSecrets = "registry",

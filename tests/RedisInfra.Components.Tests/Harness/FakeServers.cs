@@ -33,8 +33,10 @@ internal sealed class FakeServers(FakeKubernetes cluster)
     /// <summary>Stores an object of the Kubernetes provider, with its pods.</summary>
     public void Apply(JsonObject manifest)
     {
-        // The fake merges metadata, and would keep an annotation that is no longer declared.
-        cluster.Find(manifest.Kind(), manifest.Name())?["metadata"]!.AsObject().Remove("annotations");
+        // The fake merges metadata, and would keep a label or an annotation that is no longer declared.
+        var metadata = cluster.Find(manifest.Kind(), manifest.Name())?["metadata"]!.AsObject();
+        metadata?.Remove("labels");
+        metadata?.Remove("annotations");
         var fields = TamperedNamespace.FieldsOf(DeclaredObject.FieldManager, ownsReplicas: true);
         cluster.Apply(manifest)["metadata"]!["managedFields"] = new JsonArray(fields);
         Run();
