@@ -64,7 +64,7 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
         if (!isPreview)
         {
             stack.Servers.Apply(manifest);
-            stack.State[args.Name!] = new(UrnOf(args), ToBag(manifest), []);
+            stack.State[KeyOf(args)] = new(UrnOf(args), ToBag(manifest), []);
         }
 
         if (stack.Cluster.Objects.TryGetValue(FakeKubernetes.KeyOf(manifest), out var stored))
@@ -76,7 +76,7 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
     private async Task<PropertyBag> CallProviderAsync(MockResourceArgs args)
     {
         var urn = UrnOf(args);
-        var old = stack.State.GetValueOrDefault(args.Name!);
+        var old = stack.State.GetValueOrDefault(KeyOf(args));
         var check = await provider.Check(new(urn, old?.Inputs ?? [], ToBag(args.Inputs), []), default);
         if (check.Failures is [_, ..] failures)
             throw new RunException(string.Join('\n', failures.Select(failure => failure.Reason)));
@@ -86,7 +86,7 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
         var outputs = needsRealServers ? inputs : await CreateOrUpdateAsync(urn, old, inputs);
         var known = outputs!.Where(output => !output.Value.IsComputed).ToImmutableDictionary();
         if (!isPreview)
-            stack.State[args.Name!] = new(urn, inputs, known);
+            stack.State[KeyOf(args)] = new(urn, inputs, known);
         return known;
     }
 
@@ -104,6 +104,13 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
         var update = await provider.Update(
             new(urn, "id", old.Outputs, inputs, TimeSpan.Zero, [], isPreview, old.Inputs), default);
         return update.Outputs;
+    }
+
+    /// <summary>The name, or the URN if a resource of another type already has that name.</summary>
+    private string KeyOf(MockResourceArgs args)
+    {
+        var isTaken = stack.State.TryGetValue(args.Name!, out var other) && other.Type != args.Type;
+        return isTaken ? $"{UrnOf(args)}" : args.Name!;
     }
 
     public static Urn UrnOf(MockResourceArgs args) => new($"urn:pulumi:dev::shop::{args.Type}::{args.Name}");
