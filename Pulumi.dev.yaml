@@ -10,4 +10,4 @@ config:
       # Small enough for a laptop or the lab beside other things; the default asks for a quarter of a core each.
       resources: { cpu: 50m, memory: 256Mi }
       # A local cluster often has a single node. That is then a note in status, and not a risk.
-      faultTolerance: none
+      placement: { faultTolerance: none }

@@ -11,8 +11,7 @@ config:
       # With two replicas, a shard has a copy while one of its nodes is drained and another one fails.
       replicasPerShard: 2
       # Members of a shard are in different zones, or the deployment is refused.
-      spread: required
-      topologyKey: topology.kubernetes.io/zone
+      placement: { spread: required, topologyKey: topology.kubernetes.io/zone }
       storage: { claims: { size: 100Gi, storageClass: fast } }
       resources: { cpu: "2", memory: 16Gi }
       # Clients must use TLS. The deployment gets its own CA, which is in the binding Secrets.
@@ -26,6 +25,6 @@ config:
       metricsClients: [ { namespace: monitoring } ]
       # Every hour, and tested every night. Keep a copy of the key outside of the Kubernetes cluster.
       backups:
-        to: { s3: { bucket: redis-backups, folder: prod/orders, secret: backup-login } }
-        encryptionSecret: backup-key
+        to: { s3: { bucket: redis-backups, folder: prod/orders, secretName: backup-login } }
+        encryptionSecretName: backup-key
         scratchSize: 100Gi

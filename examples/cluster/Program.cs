@@ -9,8 +9,8 @@ return await Deployment.RunAsync(() =>
     {
         Shards = config.RequireInt32("shards"),
         ReplicasPerShard = config.RequireInt32("replicasPerShard"),
-        Storage = new RedisStorage.Claims { Size = Quantity.Parse(config.Require("storage")) },
-        Resources = new RedisResourcesArgs { Memory = Quantity.Parse(config.Require("memory")) },
+        Storage = new DataStorage.Claims { Size = config.Require("storage") },
+        Resources = new RedisResourcesArgs { Memory = config.Require("memory") },
         // The outputs and the binding Secret are for this user, who can't run FLUSHALL or CONFIG.
         Users = [new RedisUserArgs { Name = "app" }],
         DefaultUser = false,

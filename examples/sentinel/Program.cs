@@ -10,7 +10,7 @@ return await Deployment.RunAsync(() =>
     var redis = new RedisSentinel("sessions", new RedisSentinelArgs
     {
         Namespace = sessions.Metadata.Apply(metadata => metadata.Name),
-        ReplicasPerShard = 2,
+        Replicas = 2,
         // The outputs and the binding Secret are for this user, who can't run FLUSHALL or CONFIG.
         Users = [new RedisUserArgs { Name = "app" }],
         DefaultUser = false,

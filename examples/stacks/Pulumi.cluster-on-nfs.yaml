@@ -21,7 +21,7 @@ config:
       replicasPerShard: 1
       # A shard's master and its replica on different nodes, where there are enough. The original had one StatefulSet
       # for all pods (workload: single), in which the scheduler can't tell the shards apart.
-      spread: preferred
+      placement: { spread: preferred }
       storage: { nfs: { server: 10.250.0.2, path: /export/redis, exportPerMember: true, size: 5Gi } }
       persistence: { appendOnly: everysec, snapshots: true }
       nodeTimeout: 5s

@@ -19,7 +19,7 @@ config:
       topology: sentinel
       namespace: sentinel-in-memory
       createNamespace: true
-      replicasPerShard: 2
+      replicas: 2
       sentinels: 3
       downAfter: 5s
       storage: { ephemeral: {} }

@@ -6,7 +6,7 @@ return await Deployment.RunAsync(() =>
 {
     var queue = new RedisStandalone("queue", new RedisStandaloneArgs
     {
-        Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(5) },
+        Storage = new DataStorage.Claims { Size = "5Gi" },
         Persistence = RedisPersistence.Both(AofSync.Always),
         // The application logs in with the Secret queue-binding-app, and can't run FLUSHALL or CONFIG.
         Users = [new RedisUserArgs { Name = "app" }],

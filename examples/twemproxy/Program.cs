@@ -6,7 +6,7 @@ return await Deployment.RunAsync(() =>
 {
     var cache = new TwemproxyPool("cache", new TwemproxyPoolArgs
     {
-        Pools = [new TwemproxyRingArgs { Name = "pages", Shards = 8 }],
+        Pools = [new TwemproxyServerPoolArgs { Name = "pages", Shards = 8 }],
         Proxy = new TwemproxyProxyArgs { Replicas = 3, Image = new Config().Require("proxyImage") },
     });
     return new Dictionary<string, object?> { ["endpoints"] = cache.Endpoints };

@@ -7,8 +7,8 @@ return await Deployment.RunAsync(() =>
     var locks = new ZookeeperEnsemble("locks", new ZookeeperEnsembleArgs
     {
         Servers = 5,
-        Spread = RedisSpread.Required,
-        Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(10) },
+        Placement = { Spread = RedisSpread.Required },
+        Storage = new DataStorage.Claims { Size = "10Gi" },
     });
     return new Dictionary<string, object?> { ["connectionString"] = locks.ConnectionString };
 });

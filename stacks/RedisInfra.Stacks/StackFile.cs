@@ -125,9 +125,9 @@ internal sealed class StackFile
 
         if (args is RedisStandaloneArgs)
         {
-            Refuse(reader, "spread", "There is only one server.");
-            Refuse(reader, "topologyKey", "There is only one server.");
-            Refuse(reader, "faultTolerance", "There is only one server.");
+            Refuse(reader.Group("placement"), "spread", "There is only one server.");
+            Refuse(reader.Group("placement"), "topologyKey", "There is only one server.");
+            Refuse(reader.Group("placement"), "faultTolerance", "There is only one server.");
         }
 
         if (args is not ZookeeperEnsembleArgs ensemble)

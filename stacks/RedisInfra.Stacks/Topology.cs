@@ -78,7 +78,7 @@ internal sealed record Topology(
         external is null ? [] : [new StackEndpoint($"{name}/external", endpoint!, connectionString!)];
 
     private static Output<string>? KnownCa(RedisTlsArgs? tls, Output<string?> caCertificate) =>
-        tls is { Secret: null } ? caCertificate.Apply(pem => pem!) : null;
+        tls is { SecretName: null } ? caCertificate.Apply(pem => pem!) : null;
 
     private static Topology Create<T>(
         string word, Func<string, T, Violations> check,

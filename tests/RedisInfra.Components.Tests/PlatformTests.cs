@@ -45,7 +45,7 @@ public sealed class PlatformTests
         var backups = new RedisBackupArgs
         {
             To = new RedisBackupTarget.Claim { Name = "backups" },
-            ScratchLimit = Quantity.Parse("5Gi"),
+            ScratchLimit = "5Gi",
         };
         var run = await ClusterRun.OfAsync(new RedisClusterArgs { Backups = backups });
 

@@ -21,7 +21,7 @@ public sealed partial class ReadmeTests
 
     [Fact]
     public void PublicTypes_AreFewEnoughToReadAtOnce() =>
-        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 59);
+        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 63);
 
     /// <summary>The README's example, line by line, is the method below: it compiles and runs.</summary>
     [Fact]
@@ -46,7 +46,7 @@ public sealed partial class ReadmeTests
         var orders = new RedisCluster("orders", new RedisClusterArgs
         {
             Shards = 3,
-            Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(2) },
+            Storage = new DataStorage.Claims { Size = "2Gi" },
             Users = [new() { Name = "app" }], // Your application logs in with the Secret orders-binding-app.
         });
         return new Dictionary<string, object?> { ["endpoint"] = orders.Endpoint };

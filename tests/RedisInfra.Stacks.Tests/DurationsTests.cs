@@ -10,6 +10,7 @@ public sealed class DurationsTests
     [InlineData("1.5s", 1500)]
     [InlineData("2m", 120_000)]
     [InlineData("1h", 3_600_000)]
+    [InlineData("2d", 172_800_000)]
     public void TryParse_Duration_IsRead(string text, int milliseconds)
     {
         Assert.True(Durations.TryParse(text, out var duration));

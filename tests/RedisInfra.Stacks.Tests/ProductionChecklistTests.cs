@@ -24,7 +24,7 @@ public sealed class ProductionChecklistTests
     [InlineData("topology: cluster, tls: { plainText: true }", "backups tls monitoring protect")]
     [InlineData($"topology: cluster, {Secured}, replicasPerShard: 0", "backups spread")]
     [InlineData($"topology: sentinel, {Secured}", "backups")]
-    [InlineData($"topology: sentinel, {Secured}, faultTolerance: none", "backups spread")]
+    [InlineData($"topology: sentinel, {Secured}, placement: {{ faultTolerance: none }}", "backups spread")]
     [InlineData($"topology: standalone, {Secured}", "backups")]
     [InlineData($"{Twemproxy}, {Secured}, pools: {{ a: {{ shards: 2 }} }}", "backups spread")]
     [InlineData($"{Twemproxy}, {Secured}, pools: {{ a: {{ shards: 2, replicasPerShard: 1 }} }}", "backups")]
@@ -42,7 +42,8 @@ public sealed class ProductionChecklistTests
     {
         var outage = new Prediction(node, "z1", FailureOutcome.Stops, "no majority");
 
-        var items = await FindGapsAsync($"one: {{ topology: cluster, faultTolerance: {tolerance} }}", outage);
+        var items = await FindGapsAsync(
+            $"one: {{ topology: cluster, placement: {{ faultTolerance: {tolerance} }} }}", outage);
 
         Assert.Equal(lacksSpread, items.Contains("spread"));
     }

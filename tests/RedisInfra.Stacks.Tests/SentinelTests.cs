@@ -9,7 +9,7 @@ public sealed class SentinelTests
     {
         var args = await Args("""
             { "a": {
-                "topology": "sentinel", "replicasPerShard": 4, "sentinels": 7, "quorum": 3, "downAfter": "10s",
+                "topology": "sentinel", "replicas": 4, "sentinels": 7, "quorum": 3, "downAfter": "10s",
                 "failoverTimeout": "2m", "minReplicasToWrite": 2, "password": "a-password-of-16-characters",
                 "sentinelPassword": "another-of-16-characters", "sentinelResources": { "cpu": "10m" },
                 "users": [
@@ -19,7 +19,7 @@ public sealed class SentinelTests
                 "proxy": { "replicas": 3, "image": "haproxy:2.8.1", "resources": { "memory": "64Mi" } },
                 "service": { "type": "LoadBalancer", "internalLoadBalancer": "azure" },
                 "readService": { "type": "NodePort", "nodePort": 30001 },
-                "sentinelService": { "annotations": { "x": "y" } }, "spread": "required",
+                "sentinelService": { "annotations": { "x": "y" } }, "placement": { "spread": "required" },
                 "storage": { "ephemeral": {} }, "persistence": { "appendOnly": "off", "snapshots": false } } }
             """);
 
@@ -34,9 +34,9 @@ public sealed class SentinelTests
         Assert.Equal(RedisInternalLoadBalancer.Azure, args.Proxy.WriteService.InternalLoadBalancer);
         Assert.Equal(RedisServiceType.NodePort, args.Proxy.ReadService.Type);
         Assert.NotNull(args.SentinelService.DeclaredAnnotations);
-        Assert.Equal(RedisSpread.Required, args.Spread);
-        Assert.IsType<RedisStorage.Ephemeral>(args.Storage);
-        Assert.Equal(RedisPersistence.None, args.Persistence);
+        Assert.Equal(RedisSpread.Required, args.Placement.Spread);
+        Assert.IsType<DataStorage.Ephemeral>(args.Storage);
+        Assert.Equivalent(RedisPersistence.None, args.Persistence, strict: true);
     }
 
     [Fact]
@@ -52,9 +52,9 @@ public sealed class SentinelTests
     [Fact]
     public async Task Read_FaultToleranceNone_IsTaken()
     {
-        var args = await Args("""{ "a": { "topology": "sentinel", "faultTolerance": "none" } }""");
+        var args = await Args("""{ "a": { "topology": "sentinel", "placement": { "faultTolerance": "none" } } }""");
 
-        Assert.Equal(RedisFaultTolerance.None, args.FaultTolerance);
+        Assert.Equal(RedisFaultTolerance.None, args.Placement.FaultTolerance);
     }
 
     /// <summary>The example is what the scenario says.</summary>
@@ -63,7 +63,7 @@ public sealed class SentinelTests
     {
         var args = await Stack.ScenarioAsync<RedisSentinelArgs>("sentinel-in-memory");
 
-        Assert.IsType<RedisStorage.Ephemeral>(args.Storage);
+        Assert.IsType<DataStorage.Ephemeral>(args.Storage);
         Assert.All(
             new[] { args.Proxy!.WriteService, args.Proxy.ReadService, args.SentinelService },
             service => Assert.Equal(RedisInternalLoadBalancer.AwsCloudProvider, service.InternalLoadBalancer));

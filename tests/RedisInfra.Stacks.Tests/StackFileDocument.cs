@@ -18,12 +18,11 @@ internal sealed partial class StackFileDocument
         [typeof(Input<int>)] = "whole number",
         [typeof(TimeSpan)] = "duration",
         [typeof(Input<TimeSpan>)] = "duration",
-        [typeof(Input<Quantity>)] = "amount",
         [typeof(InputMap<string>)] = "map of strings",
         [typeof(InputList<string>)] = "list of strings",
-        [typeof(IReadOnlyList<string>)] = "list of strings",
-        [typeof(IReadOnlyList<int>)] = "list of whole numbers",
-        [typeof(IReadOnlyDictionary<int, int>)] = "map of whole numbers",
+        [typeof(List<string>)] = "list of strings",
+        [typeof(List<int>)] = "list of whole numbers",
+        [typeof(Dictionary<int, int>)] = "map of whole numbers",
     };
 
     private static readonly Dictionary<ChangeKind, string> s_changes = new()
@@ -133,6 +132,8 @@ internal sealed partial class StackFileDocument
                 ? $"list of Kubernetes' {one.Name[..^"Args".Length]}" : $"Kubernetes' {type.Name[..^"Args".Length]}";
         }
 
+        if (argument.IsDefined(typeof(AmountAttribute)))
+            return "amount";
         if (type.IsEnum)
             return Choice(type, key);
         if (s_types.TryGetValue(type, out var plain))

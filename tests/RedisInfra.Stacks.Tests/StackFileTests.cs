@@ -13,8 +13,8 @@ public sealed class StackFileTests
             """{ "orders": { "shards": 4, "storage": { "claims": { "size": "1Gi" } } } }""");
 
         Assert.Equal((4, 1), (args.Shards, args.ReplicasPerShard));
-        Assert.Equal(Quantity.Gibibytes(1), await SizeAsync(args));
-        Assert.Equal(new RedisPersistence(), args.Persistence);
+        Assert.Equal("1Gi", await SizeAsync(args));
+        Assert.Equivalent(new RedisPersistence(), args.Persistence, strict: true);
         // An object owns what is declared, even when it is empty.
         Assert.Null(args.DeclaredImagePullSecrets);
         Assert.Null(args.Service.DeclaredAnnotations);
@@ -27,16 +27,18 @@ public sealed class StackFileTests
         var args = await Stack.ArgsAsync<RedisClusterArgs>(Stack.TextOf("every-key"));
 
         Assert.Equal((4, 2), (args.Shards, args.ReplicasPerShard));
-        Assert.Equal((RedisWorkload.Single, RedisSpread.Required), (args.Workload, args.Spread));
-        Assert.Equal(Quantity.Gibibytes(20), await SizeAsync(args));
-        var claims = Assert.IsType<RedisStorage.Claims>(args.Storage);
-        Assert.Equal(("fast", "Delete"), (await Inputs.KnownAsync(claims.StorageClass), claims.RetentionPolicy));
-        Assert.Equal((AofSync.Always, false), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
-        Assert.Equal((Quantity.Gibibytes(1), 60, "allkeys-lru"),
-            (await Inputs.KnownAsync(args.Resources.Memory), await Inputs.KnownValueAsync(args.MaxMemoryPercent),
-                await Inputs.KnownAsync(args.MaxMemoryPolicy)));
+        Assert.Equal((RedisWorkload.Single, RedisSpread.Required), (args.Workload, args.Placement.Spread));
+        Assert.Equal("20Gi", await SizeAsync(args));
+        var claims = Assert.IsType<DataStorage.Claims>(args.Storage);
         Assert.Equal(
-            (Quantity.Millicores(250), Quantity.Parse("2")),
+            ("fast", RedisRetentionPolicy.Delete),
+            (await Inputs.KnownAsync(claims.StorageClass), claims.RetentionPolicy));
+        Assert.Equal((AofSync.Always, false), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
+        Assert.Equal(("1Gi", 60, RedisMaxMemoryPolicy.AllKeysLru),
+            (await Inputs.KnownAsync(args.Resources.Memory), await Inputs.KnownValueAsync(args.MaxMemoryPercent),
+                args.MaxMemoryPolicy));
+        Assert.Equal(
+            ("250m", "2"),
             (await Inputs.KnownAsync(args.Resources.Cpu), await Inputs.KnownAsync(args.Resources.CpuLimit)));
         Assert.Equal("a-password-of-some-length", await Inputs.KnownAsync(args.Password));
         Assert.Equal(
@@ -52,14 +54,14 @@ public sealed class StackFileTests
             (await Inputs.KnownAsync(args.Namespace), await Inputs.KnownAsync(args.Image)));
         Assert.Equal(
             ("topology.kubernetes.io/zone", "example.internal"),
-            (await Inputs.KnownAsync(args.TopologyKey), await Inputs.KnownAsync(args.ClusterDomain)));
+            (await Inputs.KnownAsync(args.Placement.TopologyKey), await Inputs.KnownAsync(args.ClusterDomain)));
         Assert.Equal(RedisEndpointType.Hostname, args.EndpointType);
         Assert.Equal("dedicated", await Inputs.KnownAsync(Assert.Single(args.Pod.Tolerations).Key));
-        Assert.Equal("DoNotSchedule", await Inputs.KnownAsync(args.Pod.TopologySpread[0].WhenUnsatisfiable));
+        Assert.Equal("DoNotSchedule", await Inputs.KnownAsync(args.Placement.TopologySpread[0].WhenUnsatisfiable));
         Assert.NotNull(args.DeclaredImagePullSecrets);
         Assert.Equal(
-            ("Always", "high"),
-            (await Inputs.KnownAsync(args.ImagePullPolicy), await Inputs.KnownAsync(args.Pod.PriorityClass)));
+            (RedisImagePullPolicy.Always, "high"),
+            (args.ImagePullPolicy, await Inputs.KnownAsync(args.Pod.PriorityClass)));
         Assert.Equal(
             (1001, 1002),
             (await Inputs.KnownValueAsync(args.Pod.UserId), await Inputs.KnownValueAsync(args.Pod.GroupId)));
@@ -152,11 +154,11 @@ public sealed class StackFileTests
 
         Assert.Equal(
             (3, 1, RedisWorkload.PerShard, RedisSpread.Preferred),
-            (args.Shards, args.ReplicasPerShard, args.Workload, args.Spread));
-        Assert.True(Assert.IsType<RedisStorage.Nfs>(args.Storage).ExportPerMember);
+            (args.Shards, args.ReplicasPerShard, args.Workload, args.Placement.Spread));
+        Assert.True(Assert.IsType<DataStorage.Nfs>(args.Storage).ExportPerMember);
         Assert.Equal(AofSync.EverySecond, args.Persistence.AppendOnly);
     }
 
-    private static Task<Quantity?> SizeAsync(RedisClusterArgs args) =>
+    private static Task<string?> SizeAsync(RedisClusterArgs args) =>
         Inputs.KnownAsync(VolumeBuilder.SizeOf(args.Storage));
 }

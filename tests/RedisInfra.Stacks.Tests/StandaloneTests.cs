@@ -10,7 +10,7 @@ public sealed class StandaloneTests
         var args = await Args(Stack.TextOf("standalone-every-key"));
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
-        Assert.IsType<RedisStorage.Claims>(args.Storage);
+        Assert.IsType<DataStorage.Claims>(args.Storage);
         Assert.Equal((AofSync.BySystem, true), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
         Assert.Equal(
             [
@@ -20,7 +20,7 @@ public sealed class StandaloneTests
             args.Persistence.SnapshotRules.AsEnumerable());
         Assert.Equal(RedisServiceType.LoadBalancer, args.Service.Type);
         Assert.NotNull(args.Service.ClientAffinity);
-        Assert.Equal("PreferDualStack", args.Service.IpFamilyPolicy);
+        Assert.Equal(RedisIpFamilyPolicy.PreferDualStack, args.Service.IpFamilyPolicy);
         Assert.Equal(
             [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Modules);
         Assert.NotNull(args.Password);
@@ -34,7 +34,7 @@ public sealed class StandaloneTests
         var args = await Args("""{ "a": { "topology": "standalone" } }""");
 
         Assert.Equal(RedisStandaloneWorkload.StatefulSet, args.Workload);
-        Assert.Equal(new RedisPersistence(), args.Persistence);
+        Assert.Equivalent(new RedisPersistence(), args.Persistence, strict: true);
         Assert.Null(args.Service.ClientAffinity);
     }
 
@@ -58,7 +58,7 @@ public sealed class StandaloneTests
         var args = await Stack.ScenarioAsync<RedisStandaloneArgs>("standalone-on-nfs");
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
-        Assert.IsType<RedisStorage.Nfs>(args.Storage);
+        Assert.IsType<DataStorage.Nfs>(args.Storage);
         Assert.Equal((AofSync.EverySecond, true), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
         Assert.Equal(RedisServiceType.NodePort, args.Service.Type);
     }

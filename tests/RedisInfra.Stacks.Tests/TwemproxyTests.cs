@@ -14,7 +14,7 @@ public sealed class TwemproxyTests
         var args = await Args(Stack.TextOf("twemproxy-every-key"));
 
         Assert.Equal((RedisSpread.Required, 3, 512, 22999),
-            (args.Spread, args.Proxy.Replicas, args.Proxy.MbufBytes, args.Proxy.StatsPort));
+            (args.Placement.Spread, args.Proxy.Replicas, args.Proxy.MbufBytes, args.Proxy.StatsPort));
         Assert.Equal(["carts", "pages"], args.Pools.Select(pool => pool.Name));
         var (carts, pages) = (args.Pools[0], args.Pools[1]);
         Assert.Equal((22121, 4, TwemproxyHash.Murmur, TwemproxyDistribution.Modula, "[]"),
@@ -23,8 +23,7 @@ public sealed class TwemproxyTests
         Assert.Equal(2, carts.Weights[1]);
         Assert.True(carts.Preconnect);
         Assert.Equal(TwemproxyRingChange.Remap, carts.OnRingChange);
-        Assert.Equal(["GET", "SET"], carts.ClientCommands);
-        Assert.IsType<RedisStorage.Nfs>(carts.Storage);
+        Assert.IsType<DataStorage.Nfs>(carts.Storage);
         Assert.Equal((AofSync.Always, false), (carts.Persistence.AppendOnly, carts.Persistence.Snapshots));
         Assert.Equal((22122, null, null), (pages.Port, pages.HashTag, pages.Timeout));
         Assert.Equal(
@@ -67,7 +66,7 @@ public sealed class TwemproxyTests
             (pool.Shards, pool.Hash, pool.Distribution, pool.HashTag, pool.Timeout!.Value.TotalMilliseconds));
         Assert.Null(pool.Ejection);
         Assert.Equal(2, args.Proxy.Replicas);
-        Assert.IsType<RedisStorage.Nfs>(pool.Storage);
+        Assert.IsType<DataStorage.Nfs>(pool.Storage);
     }
 
     private static Task<TwemproxyPoolArgs> Args(string redis) =>

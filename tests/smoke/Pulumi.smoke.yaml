@@ -7,7 +7,7 @@ config:
     cluster:
       topology: cluster
       # The test scales it to 4 shards, which no placement on 3 nodes makes safe.
-      faultTolerance: none
+      placement: { faultTolerance: none }
       tls: {}
       monitoring: {}
       users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]

@@ -96,7 +96,7 @@ internal sealed class BackupJobs
 
     /// <summary>Adds the deadline and the disk space that a command needs if all servers are full.</summary>
     private Output<BackupSettings> WithSize(Output<BackupSettings> settings, BackupSource source, string command) =>
-        Output.Tuple(settings, _pod.Limits, source.Server.Resources.Memory.ToOutput()).Apply(values =>
+        Output.Tuple(settings, _pod.Limits, source.Server.EffectiveResources.Memory.ToOutput()).Apply(values =>
         {
             var (known, limits, serverMemory) = values;
             var memory = serverMemory.Bytes * known.CountShards();
@@ -144,7 +144,7 @@ internal sealed class BackupJobs
                 Limits = values.Item4,
                 TestMemory = values.Item5,
                 BeforeChanges = _args.BeforeChanges,
-                AllowDataLoss = source.Server.AllowDataLoss,
+                AllowDataLoss = Inputs.Joined(source.Server.AllowDataLoss),
             });
         var args = new BackupCheck.Args(spec)
         {

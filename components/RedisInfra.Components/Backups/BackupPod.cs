@@ -59,7 +59,7 @@ internal sealed class BackupPod
         : Secrets;
 
     /// <summary>The Secrets that must exist before a pod can start.</summary>
-    public IEnumerable<Output<JobNeed>> Secrets => _args.EncryptionSecret is { } secret
+    public IEnumerable<Output<JobNeed>> Secrets => _args.EncryptionSecretName is { } secret
         ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, BackupKey.Entry)))
         : Remote.Needs;
 
@@ -82,7 +82,7 @@ internal sealed class BackupPod
                 return new BackupSettings(deployment, source.Topology, servers, image, remote, new(Last: 1))
                 {
                     Place = location,
-                    IsEncrypted = _args.EncryptionSecret is not null,
+                    IsEncrypted = _args.EncryptionSecretName is not null,
                     Size = JobLimits.WithoutSnapshots,
                 };
             });
@@ -127,11 +127,11 @@ internal sealed class BackupPod
         _ => null,
     };
 
-    private static Output<long?> BytesOf(Input<Quantity>? amount) =>
-        amount?.Apply(long? (known) => known.Bytes) ?? Output.Create<long?>(default(long?));
+    private static Output<long?> BytesOf(Input<string>? amount) =>
+        amount?.AsQuantity().Apply(long? (known) => known.Bytes) ?? Output.Create<long?>(default(long?));
 
-    private static Input<Quantity> QuantityOf(Output<long> bytes) =>
-        bytes.Apply(known => Quantity.Parse(JobSize.QuantityOf(known)));
+    private static Input<string> QuantityOf(Output<long> bytes) =>
+        bytes.Apply(known => Quantity.Parse(JobSize.QuantityOf(known)).ToCanonicalString());
 
     /// <summary>
     /// Adds the disk space. The kubelet compares the sum of the limits of all containers with all that the pod has
@@ -139,8 +139,8 @@ internal sealed class BackupPod
     /// </summary>
     private static ResourceRequirementsArgs WithDisk(ResourceRequirementsArgs resources, Output<JobSize> size)
     {
-        resources.Requests.Add(JobSize.DiskResource, Inputs.Text(QuantityOf(size.Apply(known => known.DiskRequest)))!);
-        resources.Limits.Add(JobSize.DiskResource, Inputs.Text(QuantityOf(size.Apply(known => known.DiskLimit)))!);
+        resources.Requests.Add(JobSize.DiskResource, QuantityOf(size.Apply(known => known.DiskRequest)));
+        resources.Limits.Add(JobSize.DiskResource, QuantityOf(size.Apply(known => known.DiskLimit)));
         return resources;
     }
 
@@ -176,13 +176,12 @@ internal sealed class BackupPod
     /// <summary>
     /// The NFS server and path of a PersistentVolume can't change, so each export gets a volume with its own name.
     /// </summary>
-    private string DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
+    private Output<string> DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
     {
-        var role = $"{prefix}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
-        NfsExport.Create(
-            _scope, new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path },
-            NfsPair.Shared($"{role}-", _scope.ObjectName(role), Labels));
-        return _scope.ObjectName(role);
+        var export = new DataStorage.Nfs { Server = nfs.Server, Path = nfs.Path };
+        var pvc = NfsExport.Location(export).Apply(location => $"{Name}-{Naming.Digest(location, DigestLength)}");
+        NfsExport.Create(_scope, export, NfsPair.Shared($"{prefix}-export-", pvc, Labels));
+        return pvc;
     }
 
     private ContainerArgs Agent(string command, Output<BackupSettings> settings)
@@ -196,19 +195,20 @@ internal sealed class BackupPod
                 new VolumeMountArgs { Name = RestoreVolume, MountPath = RestoreSecret.Folder, ReadOnly = true });
         }
 
-        if (_args.EncryptionSecret is not null)
+        if (_args.EncryptionSecretName is not null)
         {
             mounts.Add(
                 new VolumeMountArgs { Name = BackupKey.Entry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
         }
 
-        var pod = new AgentPod(_scope, _args.Resources)
+        var pod = new AgentPod(_scope, _args.EffectiveResources)
         {
-            AgentResources = _args.Resources,
+            AgentResources = _args.EffectiveResources,
             Variables = BackupLayout.Runtime,
         };
         var agent = pod.Container(PodLayout.Agent, mounts, command);
-        agent.Resources = WithDisk(ContainerBuilder.Resources(_args.Resources), settings.Apply(known => known.Size!));
+        agent.Resources = WithDisk(
+            ContainerBuilder.Resources(_args.EffectiveResources), settings.Apply(known => known.Size!));
         agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
         return agent;
     }
@@ -218,7 +218,7 @@ internal sealed class BackupPod
     /// </summary>
     private ContainerArgs Rclone()
     {
-        var rclone = Sidecar(BackupLayout.Rclone, "rclone", _args.Image, _args.Resources);
+        var rclone = Sidecar(BackupLayout.Rclone, "rclone", _args.Image, _args.EffectiveResources);
         rclone.Args = BackupLayout.RcloneArguments.ToArray();
         rclone.Env = Remote.Variables.Append(new() { Name = "TMPDIR", Value = BackupLayout.Scratch }).ToArray();
         if (Remote.PvcName is not null)
@@ -237,11 +237,12 @@ internal sealed class BackupPod
     /// </summary>
     private ContainerArgs TemporaryServer(BackupSource source, string command)
     {
-        var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Server.Resources;
+        var resources =
+            command == BackupLayout.PlanCommand ? _args.EffectiveResources : source.Server.EffectiveResources;
         if (command == BackupLayout.TestCommand)
         {
             var memory = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TemporaryServer);
-            resources = new() { Memory = memory, Cpu = resources.Cpu, CpuLimit = resources.CpuLimit };
+            resources = resources with { Memory = memory };
         }
 
         var server = Sidecar(BackupLayout.Server, _scope.Args.Engine.Program(), _scope.Args.Image, resources);
@@ -252,7 +253,7 @@ internal sealed class BackupPod
     /// <summary>The server into which a test restores. It has the limits of the deployment's servers.</summary>
     private ContainerArgs TestServer(BackupSource source)
     {
-        var declared = source.Server.Resources;
+        var declared = source.Server.EffectiveResources;
         var server = Sidecar(BackupLayout.TestServer, _scope.Args.Engine.Program(), _scope.Args.Image, declared);
         var arguments = BackupLayout.TestServerArguments(RestoreTestSpec.DefaultPort, source.Topology);
         server.Args = Output.Tuple(source.TestArguments, _scope.Args.Image.Apply(PlainBusArguments))
@@ -271,12 +272,12 @@ internal sealed class BackupPod
             ? ["--cluster-bus-port-protected-mode", "no"]
             : [];
 
-    private ContainerArgs Sidecar(string name, string program, Input<string> image, RedisResourcesArgs resources) =>
+    private ContainerArgs Sidecar(string name, string program, Input<string> image, ContainerResources resources) =>
         new()
         {
             Name = name,
             Image = image,
-            ImagePullPolicy = _scope.Args.ImagePullPolicy,
+            ImagePullPolicy = $"{_scope.Args.ImagePullPolicy}",
             Command = program,
             RestartPolicy = "Always",
             Resources = ContainerBuilder.Resources(resources),
@@ -293,7 +294,7 @@ internal sealed class BackupPod
             volumes.Add(VolumeBuilder.FromPvc(TargetVolume, pvc));
         if (Remote.CaSecret is { } ca)
             volumes.Add(CaOfTarget(ca));
-        if (_args.EncryptionSecret is { } secret)
+        if (_args.EncryptionSecretName is { } secret)
         {
             volumes.Add(new VolumeArgs
             {
@@ -312,7 +313,7 @@ internal sealed class BackupPod
         if (_args.ScratchSize is null || command is BackupLayout.PlanCommand or BackupLayout.HoldCommand)
         {
             var limit = QuantityOf(size.Apply(known => known.DiskLimit));
-            return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral { SizeLimit = limit });
+            return VolumeBuilder.Folder(ScratchVolume, new DataStorage.Ephemeral { SizeLimit = limit });
         }
 
         var pvc = new PersistentVolumeClaimTemplateArgs

@@ -95,17 +95,17 @@ internal static partial class BackupRules
                 ArgumentErrors.InvalidValue, Argument, "The value isn't a fingerprint.",
                 remedy: $"Write what redisinfra backup fingerprint prints, or {BackupKey.None}.");
         }
-        else if (meansNoKey && args.EncryptionSecret is not null)
+        else if (meansNoKey && args.EncryptionSecretName is not null)
         {
             violations.AddConflict(
-                Argument, "`Backups.EncryptionSecret` is set", $"The value {BackupKey.None} means no key.",
+                Argument, "`Backups.EncryptionSecretName` is set", $"The value {BackupKey.None} means no key.",
                 "Write what redisinfra backup fingerprint prints for the key.");
         }
-        else if (!meansNoKey && args.EncryptionSecret is null)
+        else if (!meansNoKey && args.EncryptionSecretName is null)
         {
             violations.AddConflict(
-                Argument, "`Backups.EncryptionSecret` isn't set", "The backups wouldn't be encrypted.",
-                $"Set `Backups.EncryptionSecret`. To turn encryption off, write {BackupKey.None}.");
+                Argument, "`Backups.EncryptionSecretName` isn't set", "The backups wouldn't be encrypted.",
+                $"Set `Backups.EncryptionSecretName`. To turn encryption off, write {BackupKey.None}.");
         }
     }
 
@@ -123,7 +123,7 @@ internal static partial class BackupRules
     public static void Jobs(string field, RedisJobArgs args, Violations violations)
     {
         ValueRules.Image($"{field}.Image", args.Image, violations);
-        ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, violations);
+        ValueRules.Resources($"{field}.Resources", "rclone", MinMebibytes, args.Resources, violations);
         if (args.Timeout is { } timeout)
         {
             var longest = args is RedisRestoreArgs ? JobLimits.LongestRestore : JobLimits.LongestBackup;
@@ -132,7 +132,8 @@ internal static partial class BackupRules
                 "A Job needs time to start, and a backup that takes a day counts as abandoned.");
         }
 
-        ValueRules.Memory($"{field}.ScratchLimit", "a Job", MinScratchMebibytes, args.ScratchLimit, violations);
+        ValueRules.Size($"{field}.ScratchSize", "a volume", StorageRules.MinMebibytes, args.ScratchSize, violations);
+        ValueRules.Size($"{field}.ScratchLimit", "a Job", MinScratchMebibytes, args.ScratchLimit, violations);
         if (args is { ScratchSize: not null, ScratchLimit: not null })
         {
             violations.AddConflict(
@@ -159,7 +160,7 @@ internal static partial class BackupRules
             case RedisBackupTarget.S3 s3:
                 CheckName(nameof(s3.Bucket), s3.Bucket);
                 Check(nameof(s3.Endpoint), s3.Endpoint, Url(), "a URL", "Begin it with https:// or http://.");
-                if (s3.CaSecret is not null)
+                if (s3.CaSecretName is not null)
                     violations.Check(s3.Endpoint, endpoint => CheckUsesTls(argument, endpoint, violations));
                 break;
             case RedisBackupTarget.Gcs gcs:
@@ -192,7 +193,7 @@ internal static partial class BackupRules
         if (endpoint.StartsWith("http://", StringComparison.Ordinal))
         {
             violations.AddConflict(
-                $"{argument}.CaSecret", $"`{argument}.Endpoint` begins with http://",
+                $"{argument}.CaSecretName", $"`{argument}.Endpoint` begins with http://",
                 "Without TLS, no certificate is checked.", "Begin the endpoint with https://.");
         }
     }

@@ -41,7 +41,8 @@ internal sealed record BackupSource(
 
     /// <summary>Whether the data is gone once these servers are deleted. Files on NFS are never deleted.</summary>
     public bool LosesDataWhenDeleted => Server.Persistence.IsNone
-        || Server.Storage is RedisStorage.Ephemeral or RedisStorage.Claims { RetentionPolicy: "Delete" };
+        || Server.Storage is DataStorage.Ephemeral
+            or DataStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
 
     /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
     public Output<ImmutableArray<string>> LoadArguments => ArgumentsWith("--databases");
@@ -72,11 +73,11 @@ internal sealed record BackupSource(
     /// </summary>
     private static Output<string> ConsentOf(RedisScope scope, IRedisServer server)
     {
-        if (string.IsNullOrEmpty(server.AllowDataLoss))
+        if (server.AllowDataLoss is [])
             return Output.Create("");
         return ServerConfig.ValuesOf(scope.Namespace, server)
             .Apply(values => ServerConfig.Render(server.Storage, server.Persistence, values))
-            .Apply(config => Naming.Digest(server.AllowDataLoss + config, DigestLength));
+            .Apply(config => Naming.Digest(Inputs.Joined(server.AllowDataLoss) + config, DigestLength));
     }
 
     private static bool CountsDatabases(string directive) =>

@@ -70,7 +70,8 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
     /// <summary>No bucket is ever created, so a misspelled bucket name is an error.</summary>
     /// <param name="target">The declared backup storage.</param>
     /// <param name="declareNfsPvc">Declares the PVC of an NFS export, and returns its name.</param>
-    public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> declareNfsPvc) =>
+    public static RcloneRemote Create(
+        RedisBackupTarget target, Func<RedisBackupTarget.Nfs, Output<string>> declareNfsPvc) =>
         target switch
         {
             RedisBackupTarget.S3 s3 => new(Output.Format($"target:{s3.Bucket}"), Output.Format($"s3://{s3.Bucket}"))
@@ -80,18 +81,18 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
                     ("TYPE", "s3"), ("PROVIDER", s3.Endpoint is null ? "AWS" : "Other"), ("ENDPOINT", s3.Endpoint),
                     ("REGION", s3.Region), ("ENV_AUTH", "true"), ("NO_CHECK_BUCKET", "true"),
                 ],
-                Secret = s3.Secret,
-                CaSecret = s3.CaSecret,
+                Secret = s3.SecretName,
+                CaSecret = s3.CaSecretName,
                 Entries = [.. new[] { "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY" }.Select(key => (key, key))],
             },
             RedisBackupTarget.Gcs gcs => new(Output.Format($"target:{gcs.Bucket}"), Output.Format($"gs://{gcs.Bucket}"))
             {
                 Options =
                 [
-                    ("TYPE", "gcs"), ("BUCKET_POLICY_ONLY", "true"), UsesIdentity(gcs.Secret),
+                    ("TYPE", "gcs"), ("BUCKET_POLICY_ONLY", "true"), UsesIdentity(gcs.SecretName),
                     ("NO_CHECK_BUCKET", "true"),
                 ],
-                Secret = gcs.Secret,
+                Secret = gcs.SecretName,
                 Entries = [("credentials.json", $"{Option}SERVICE_ACCOUNT_CREDENTIALS")],
             },
             RedisBackupTarget.Azure azure => new(
@@ -99,17 +100,17 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
             {
                 Options =
                 [
-                    ("TYPE", "azureblob"), ("ACCOUNT", azure.Account), UsesIdentity(azure.Secret),
+                    ("TYPE", "azureblob"), ("ACCOUNT", azure.Account), UsesIdentity(azure.SecretName),
                     ("NO_CHECK_CONTAINER", "true"), ("UPLOAD_CONCURRENCY", "4"),
                 ],
-                Secret = azure.Secret,
+                Secret = azure.SecretName,
                 Entries = [("AZURE_STORAGE_KEY", $"{Option}KEY")],
-                Labels = azure.Secret is null ? new() { ["azure.workload.identity/use"] = "true" } : [],
+                Labels = azure.SecretName is null ? new() { ["azure.workload.identity/use"] = "true" } : [],
             },
             RedisBackupTarget.Claim pvc =>
                 new(Output.Create(Mount), Output.Format($"claim://{pvc.Name}")) { PvcName = pvc.Name },
             RedisBackupTarget.Nfs nfs =>
-                new(Output.Create(Mount), Output.Create($"nfs://{nfs.Server}{nfs.Path.TrimEnd('/')}"))
+                new(Output.Create(Mount), Output.Format($"nfs://{nfs.Server}{nfs.Path}").Apply(url => url.TrimEnd('/')))
                 { PvcName = declareNfsPvc(nfs) },
             _ => throw new InvalidOperationException($"bug in RedisInfra: {target.GetType().Name} is not handled"),
         };

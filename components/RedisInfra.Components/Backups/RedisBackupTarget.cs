@@ -41,12 +41,12 @@ public abstract record RedisBackupTarget
         /// <summary>The name of a Secret with <c>AWS_ACCESS_KEY_ID</c> and <c>AWS_SECRET_ACCESS_KEY</c>.</summary>
         /// <value>None unless set: the ServiceAccount's identity is used.</value>
         [OnChange(ChangeKind.Live)]
-        public Input<string>? Secret { get; init; }
+        public Input<string>? SecretName { get; init; }
 
         /// <summary>The name of a Secret whose entry <c>ca.crt</c> has the CA of the server's certificate.</summary>
         /// <value>None unless set: only public CAs are trusted.</value>
         [OnChange(ChangeKind.Live)]
-        public Input<string>? CaSecret { get; init; }
+        public Input<string>? CaSecretName { get; init; }
     }
 
     /// <summary>A bucket of Google Cloud Storage.</summary>
@@ -60,7 +60,7 @@ public abstract record RedisBackupTarget
         /// <summary>The name of a Secret with the key of a service account in <c>credentials.json</c>.</summary>
         /// <value>None unless set: the ServiceAccount's identity is used.</value>
         [OnChange(ChangeKind.Live)]
-        public Input<string>? Secret { get; init; }
+        public Input<string>? SecretName { get; init; }
     }
 
     /// <summary>A container of Azure Blob Storage.</summary>
@@ -79,7 +79,7 @@ public abstract record RedisBackupTarget
         /// <summary>The name of a Secret with the account's key in <c>AZURE_STORAGE_KEY</c>.</summary>
         /// <value>None unless set: the ServiceAccount's identity is used.</value>
         [OnChange(ChangeKind.Live)]
-        public Input<string>? Secret { get; init; }
+        public Input<string>? SecretName { get; init; }
     }
 
     /// <summary>A PersistentVolumeClaim of your own. It is lost together with the Kubernetes cluster.</summary>
@@ -97,11 +97,11 @@ public abstract record RedisBackupTarget
         /// <summary>The NFS server.</summary>
         /// <value>A host name or address.</value>
         [OnChange(ChangeKind.Live)]
-        public required string Server { get; init; }
+        public required Input<string> Server { get; init; }
 
         /// <summary>The exported folder.</summary>
         /// <value>An absolute path on the server.</value>
         [OnChange(ChangeKind.Live)]
-        public required string Path { get; init; }
+        public required Input<string> Path { get; init; }
     }
 }

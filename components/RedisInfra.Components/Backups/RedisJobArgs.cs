@@ -15,7 +15,7 @@ public abstract class RedisJobArgs : ResourceArgs
     /// </summary>
     /// <value>None unless set: RedisInfra doesn't encrypt the backups.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<string>? EncryptionSecret { get; set; }
+    public Input<string>? EncryptionSecretName { get; set; }
 
     /// <summary>Annotations of the Jobs' ServiceAccount, which give it an identity in a cloud.</summary>
     /// <value>None unless set.</value>
@@ -28,9 +28,9 @@ public abstract class RedisJobArgs : ResourceArgs
     public TimeSpan? Timeout { get; set; }
 
     /// <summary>The size of a PVC for each Job. It must hold the snapshots of all shards.</summary>
-    /// <value>Bytes; none unless set: Jobs use the disk of their node.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<Quantity>? ScratchSize { get; set; }
+    /// <value>A size such as 2Gi; none unless set: Jobs use the disk of their node.</value>
+    [OnChange(ChangeKind.Live), Amount]
+    public Input<string>? ScratchSize { get; set; }
 
     /// <summary>The storage class of the PVC in which a Job keeps the snapshots.</summary>
     /// <value>The Kubernetes cluster's default class unless set.</value>
@@ -42,10 +42,10 @@ public abstract class RedisJobArgs : ResourceArgs
     /// that are for logs and manifests.
     /// </summary>
     /// <value>
-    /// Bytes, at least 512Mi; enough for the memory of all masters, or for the files of a restore unless set.
+    /// A size, at least 512Mi; enough for the memory of all masters, or for the files of a restore unless set.
     /// </value>
-    [OnChange(ChangeKind.Live)]
-    public Input<Quantity>? ScratchLimit { get; set; }
+    [OnChange(ChangeKind.Live), Amount]
+    public Input<string>? ScratchLimit { get; set; }
 
     /// <summary>The image of rclone, which moves the files.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.Rclone"/> unless set.</value>
@@ -56,6 +56,7 @@ public abstract class RedisJobArgs : ResourceArgs
     /// Memory and CPU of rclone. The agent gets the same amounts. Neither needs more for a larger data set.
     /// </summary>
     /// <value>256Mi and 100m unless set.</value>
-    public RedisResourcesArgs Resources { get; set; } =
-        new() { Memory = Quantity.Mebibytes(256), Cpu = Quantity.Millicores(100) };
+    public RedisResourcesArgs Resources { get; set; } = new();
+
+    internal ContainerResources EffectiveResources => Resources.OrDefaults("256Mi", "100m");
 }

@@ -26,7 +26,7 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     /// </summary>
     /// <value>Their paths in the folder; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<string> Files { get; set; } = [];
+    public List<string> Files { get; set; } = [];
 
     /// <summary>
     /// The image of the temporary server that loads the files. Set it if the files are from a newer version or from the
@@ -37,7 +37,7 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     public Input<string>? ServerImage { get; set; }
 
     /// <summary>The memory of the temporary server that loads the files of a restore, one file at a time.</summary>
-    /// <value>Bytes; what the largest file is expected to need unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<Quantity>? ServerMemory { get; set; }
+    /// <value>A size such as 2Gi; what the largest file is expected to need unless set.</value>
+    [OnChange(ChangeKind.Live), Amount]
+    public Input<string>? ServerMemory { get; set; }
 }

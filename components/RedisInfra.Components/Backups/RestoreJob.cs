@@ -43,7 +43,7 @@ internal sealed class RestoreJob
     public Resource Check { get; }
 
     private Output<RestoreSpec> Spec => Output
-        .Tuple(_settings, _pod.Limits, Inputs.OrNull(Inputs.Text(_args.ServerMemory)?.ToOutput()))
+        .Tuple(_settings, _pod.Limits, Inputs.OrNull(Inputs.Text(_args.ServerMemory?.AsQuantity())?.ToOutput()))
         .Apply(values => new RestoreSpec(_pod.Name, values.Item1, _source.Pods)
         {
             Limits = values.Item2,

@@ -29,7 +29,7 @@ internal static class RestoreRules
         if (args.ServerImage is { } image)
             ValueRules.Image($"{field}.ServerImage", image, violations);
         if (args.ServerMemory is { } memory)
-            ValueRules.Memory($"{field}.ServerMemory", "Redis", MinMebibytes, memory, violations);
+            ValueRules.Size($"{field}.ServerMemory", "Redis", MinMebibytes, memory, violations);
         ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", MaxJobNameLength, violations);
     }
 
@@ -55,12 +55,12 @@ internal static class RestoreRules
 
         if (args.Backup is not null && hasFiles)
             violations.AddConflict($"{field}.Files", $"`{field}.Backup` is set", "A restore has only one source.");
-        if (args.EncryptionSecret is not null && hasFiles)
+        if (args.EncryptionSecretName is not null && hasFiles)
         {
             violations.AddConflict(
-                $"{field}.EncryptionSecret", $"`{field}.Files` is set",
+                $"{field}.EncryptionSecretName", $"`{field}.Files` is set",
                 "Plain files aren't signed, and a Job that has the key only loads signed backups.",
-                $"If you trust the files, remove `{field}.EncryptionSecret`. The key of the backups can stay.");
+                $"If you trust the files, remove `{field}.EncryptionSecretName`. The key of the backups can stay.");
         }
 
         if (args.Backup is { } id && id != RestoreRequest.Latest && StoredBackup.TimeOf(id) is null)

@@ -27,12 +27,10 @@ internal static class RestoreSettings
     {
         var server = source.Server;
         return Output
-            .Tuple(
-                ServerConfig.ValuesOf(scope.Namespace, server), server.Config.ToOutput(),
-                server.MaxMemoryPolicy.ToOutput(), source.Servers)
+            .Tuple(ServerConfig.ValuesOf(scope.Namespace, server), server.Config.ToOutput(), source.Servers)
             .Apply(values =>
             {
-                var (config, directives, policy, servers) = values;
+                var (config, directives, servers) = values;
                 var hasReplicas = servers.DistinctBy(known => known.Shard).Count() < servers.Length;
                 var backlog = config.AmountOf("repl-backlog-size") ?? ServerLimits.DefaultBacklog(config.Budget.Data);
                 return new RestoreRequest
@@ -41,9 +39,9 @@ internal static class RestoreSettings
                     MemoryLimit = config.Memory.Bytes,
                     HasAof = server.Persistence.AppendOnly != AofSync.Off,
                     Backlog = hasReplicas ? backlog : 0,
-                    Policy = policy,
+                    Policy = server.MaxMemoryPolicy.Word(),
                     Config = Render(config, directives),
-                    AllowDataLoss = server.AllowDataLoss ?? "",
+                    AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
                     Databases = RestoreJob.DatabasesOf(source.Topology, config.RestartDirectives),
                 };
             });
@@ -70,6 +68,6 @@ internal static class RestoreSettings
     {
         var planned = TemporaryServerMemory.For(config.Budget.Data);
         var memory = Quantity.Parse(JobSize.RoundedQuantityOf(planned));
-        return (memory, memory.CompareTo(config.Memory) < 0 ? memory : config.Memory);
+        return (memory, memory.Bytes < config.Memory.Bytes ? memory : config.Memory);
     });
 }

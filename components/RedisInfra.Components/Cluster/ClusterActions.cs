@@ -17,7 +17,7 @@ internal static class ClusterActions
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {
         var timeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds);
-        var spreadsMasters = scope.Args.SpreadMasters && scope.Spec.ReplicasPerShard > 0;
+        var spreadsMasters = scope.Args.Placement.SpreadMasters && scope.Spec.ReplicasPerShard > 0;
         var spec = Output.Tuple(PlacedSpec(scope, members.Drain), timeoutMs)
             .Apply(values => values.Item1 with { NodeTimeoutMs = values.Item2, SpreadsMasters = spreadsMasters });
         var args = Args(scope, spec);

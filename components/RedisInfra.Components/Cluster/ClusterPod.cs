@@ -13,7 +13,7 @@ internal static class ClusterPod
         var args = scope.Args;
         // The Topology writes this Secret after the pods have started, and only while masters are spread.
         var zones = new SecretVolumeSourceArgs { SecretName = $"{scope.Name}-{PodLayout.Zones}", Optional = true };
-        var pod = new AgentPod(scope, args.Resources, ServerKind.Cluster)
+        var pod = new AgentPod(scope, args.EffectiveResources, ServerKind.Cluster)
         {
             HasMemoryGuard = ServerConfig.IsGuarded(args),
             Set = (scope.Layout.SetName, scope.Domain),

@@ -18,7 +18,8 @@ internal static class ClusterPreflight
         preflight.AddService("Service", args.Service, scope.Name);
         AddExternalNodePorts(preflight, scope);
         preflight.AddStorage("", args.Storage);
-        preflight.Nfs.AddStorage("", args.Storage, layout.Members.Select(member => member.Pod), args.Resources);
+        preflight.Nfs.AddStorage(
+            "", args.Storage, layout.Members.Select(member => member.Pod), args.EffectiveResources);
 
         foreach (var workload in layout.Workloads)
             preflight.AddStatefulSet(workload.Name, workload.Replicas);
@@ -28,10 +29,10 @@ internal static class ClusterPreflight
         if (first.Shard is not null)
             preflight.AddMembers(first.Replicas, scope.PlacementOf(first.Shard));
         preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
-        preflight.SpreadsMasters = args.SpreadMasters;
+        preflight.SpreadsMasters = args.Placement.SpreadMasters;
 
         preflight.AddCertificate(args.Tls, layout.ServiceName, $"{layout.Members[0].Pod}.{layout.HeadlessName}");
-        if (args.Storage is RedisStorage.Nfs)
+        if (args.Storage is DataStorage.Nfs)
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);
         RestoreRules.AddNeeds(preflight, "", args.Restore);

@@ -40,7 +40,7 @@ internal sealed class ClusterScope(
     /// possible.
     /// </summary>
     public Placement PlacementOf(int? shard) =>
-        new(Args.Pod, Labels.Selector(Spec.Name, shard), Spec.Spread, Args.TopologyKey)
+        new(Args.Pod, Labels.Selector(Spec.Name, shard), Args.Placement)
         {
             NeedsOwnDomain = true,
             Shard = shard,

@@ -37,14 +37,6 @@ public sealed class RedisClusterArgs : RedisServerArgs
     [OnChange(ChangeKind.Live)]
     public int? MaxUnavailable { get; set; }
 
-    /// <summary>
-    /// Whether updates and agents keep the masters spread over nodes and zones, with switchovers that lose no write. A
-    /// cluster stops if half of its masters fail together.
-    /// </summary>
-    /// <value>True unless set. It has no effect without replicas.</value>
-    [OnChange(ChangeKind.Live)]
-    public bool SpreadMasters { get; set; } = true;
-
     /// <summary>The kind of address that members announce to clients, for example in MOVED redirects.</summary>
     /// <value><see cref="RedisEndpointType.Ip"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]

@@ -6,14 +6,13 @@ internal sealed record RedisClusterSpec(
     int Shards,
     int ReplicasPerShard,
     RedisWorkload Workload,
-    RedisSpread Spread,
-    RedisStorage Storage,
+    DataStorage Storage,
     RedisPersistence Persistence,
     RedisEndpointType EndpointType)
 {
     public int MembersPerShard => 1 + ReplicasPerShard;
 
     public static RedisClusterSpec From(string name, RedisClusterArgs args) => new(
-        name, args.Shards, args.ReplicasPerShard, args.Workload, args.Spread, args.Storage, args.Persistence,
+        name, args.Shards, args.ReplicasPerShard, args.Workload, args.Storage, args.Persistence,
         args.EndpointType);
 }

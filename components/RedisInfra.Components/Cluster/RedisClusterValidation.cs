@@ -35,7 +35,7 @@ internal static class RedisClusterValidation
     public static Violations Warn(RedisClusterSpec spec)
     {
         var violations = new Violations(Where(spec.Name));
-        if (spec is { Storage: RedisStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
+        if (spec is { Storage: DataStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",

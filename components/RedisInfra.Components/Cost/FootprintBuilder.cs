@@ -30,12 +30,12 @@ internal sealed class FootprintBuilder
     {
         foreach (var volume in sets[0].Volumes)
         {
-            if (volume.Storage is not RedisStorage.Claims storage)
+            if (volume.Storage is not DataStorage.Claims storage)
                 continue;
             var data = new DataVolume(volume.Name) { SharedClaim = volume.SharedPvc };
             var names = sets.SelectMany(set => set.Pods).Select(data.PvcNameOf);
-            var isRetained = storage.RetentionPolicy != "Delete";
-            _pvcs.Add((new PvcGroup($"{group}/{volume.Name}", [.. names], isRetained), storage.Size));
+            var isRetained = storage.RetentionPolicy != RedisRetentionPolicy.Delete;
+            _pvcs.Add((new PvcGroup($"{group}/{volume.Name}", [.. names], isRetained), storage.Size.AsQuantity()));
         }
     }
 

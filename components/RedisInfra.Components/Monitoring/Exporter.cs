@@ -81,10 +81,10 @@ internal sealed record Exporter(
         {
             Name = "exporter",
             Image = Image,
-            ImagePullPolicy = args.ImagePullPolicy,
+            ImagePullPolicy = $"{args.ImagePullPolicy}",
             Ports = { ContainerBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
             Env = Variables.Select(env => new EnvVarArgs { Name = env.Name, Value = env.Value }).ToArray(),
-            Resources = ContainerBuilder.Resources(args.Monitoring!.Resources),
+            Resources = ContainerBuilder.Resources(args.Monitoring!.EffectiveResources),
             VolumeMounts =
             {
                 new VolumeMountArgs { Name = Volume, MountPath = ContainerBuilder.Folder, ReadOnly = true },

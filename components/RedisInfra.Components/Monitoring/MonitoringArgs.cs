@@ -15,11 +15,9 @@ public sealed class MonitoringArgs : ResourceArgs
 
     /// <summary>Memory and CPU of each exporter.</summary>
     /// <value>64Mi and 20m unless set; memory at least 16Mi.</value>
-    public RedisResourcesArgs Resources { get; set; } = new()
-    {
-        Memory = Quantity.Mebibytes(64),
-        Cpu = Quantity.Millicores(20),
-    };
+    public RedisResourcesArgs Resources { get; set; } = new();
+
+    internal ContainerResources EffectiveResources => Resources.OrDefaults("64Mi", "20m");
 
     /// <summary>The namespace of the ServiceMonitor and the PrometheusRule. It must exist.</summary>
     /// <value>A DNS label; the component's namespace unless set.</value>
@@ -56,7 +54,7 @@ public sealed class MonitoringArgs : ResourceArgs
     /// <summary>Labels of the dashboard's ConfigMap, by which Grafana's sidecar finds it.</summary>
     /// <value>grafana_dashboard: "1" unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public InputMap<string> DashboardLabels { get; set; } = new() { ["grafana_dashboard"] = "1" };
+    public InputMap<string> DashboardLabels { get; set; } = new();
 
     /// <summary>Whether the deployment is refused if the Prometheus operator isn't installed.</summary>
     /// <value>false unless set: everything that doesn't need the operator is created.</value>

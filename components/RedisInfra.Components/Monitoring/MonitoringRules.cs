@@ -10,8 +10,8 @@ internal static class MonitoringRules
         if (args is null)
             return;
         ValueRules.Image("Monitoring.Image", args.Image, violations);
-        ValueRules.Memory(
-            "Monitoring.Resources.Memory", "an exporter", MonitoringDefaults.MinMemoryMebibytes, args.Resources.Memory,
+        ValueRules.Resources(
+            "Monitoring.Resources", "an exporter", MonitoringDefaults.MinMemoryMebibytes, args.Resources,
             violations);
         violations.Check(args.Namespace, value => ValueRules.Namespace("Monitoring.Namespace", value, violations));
         violations.Check(

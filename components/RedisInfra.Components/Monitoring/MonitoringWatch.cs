@@ -21,8 +21,8 @@ internal static class MonitoringWatch
     }
 
     /// <summary>The PVCs that a StatefulSet creates for the data of its pods; none for other storage.</summary>
-    public static IReadOnlyList<string> DataPvcs(RedisStorage storage, IEnumerable<string> pods) =>
-        storage is RedisStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
+    public static IReadOnlyList<string> DataPvcs(DataStorage storage, IEnumerable<string> pods) =>
+        storage is DataStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared monitoring.</param>
@@ -99,7 +99,8 @@ internal static class MonitoringWatch
         var name = Output.Tuple(dashboardNamespace, scope.Namespace)
             .Apply(namespaces => MonitoringManifests.NameIn(namespaces.Item1, namespaces.Item2, scope.Name))
             .Apply(prefix => $"{prefix}-dashboard");
-        var labels = InputMap<string>.Merge(args.DashboardLabels, Inputs.Map(watched.LabelsOf("dashboard")));
+        var declared = args.DashboardLabels.Apply(known => known.IsEmpty ? known.Add("grafana_dashboard", "1") : known);
+        var labels = InputMap<string>.Merge(declared, Inputs.Map(watched.LabelsOf("dashboard")));
         // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
         var files = scope.Namespace.Apply(ns => ImmutableDictionary<string, string>.Empty.Add(
             $"{Dashboard.ProductTag(watched)}-{ns}-{scope.Name}.json", Dashboard.Render(scope.Name, ns, watched)));

@@ -3,10 +3,10 @@ using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 
-/// <summary>The rules for <see cref="INetworkArgs"/>.</summary>
+/// <summary>The rules for the clients that may connect.</summary>
 internal static class ClientRules
 {
-    public static void Check(INetworkArgs args, Violations violations)
+    public static void Check(ComponentArgs args, Violations violations)
     {
         if (!args.NetworkPolicy && args.Clients.Count + args.MetricsClients.Count > 0)
         {
@@ -39,7 +39,7 @@ internal static class ClientRules
     }
 
     /// <summary>Warns if the NetworkPolicy lets nobody read the metrics of a component that has metrics.</summary>
-    public static Violations WarnOfClosedMetrics(string where, INetworkArgs args)
+    public static Violations WarnOfClosedMetrics(string where, ComponentArgs args)
     {
         var violations = new Violations(where);
         if (args.NetworkPolicy && args.MetricsClients.Count == 0)
@@ -60,8 +60,8 @@ internal static class ClientRules
         foreach (var (index, client) in clients.Index())
         {
             var name = $"{field}[{index}]";
-            if (client.Cidr is not null
-                && (client.Namespace is not null || client.NamespaceLabels is not null || client.PodLabels is not null))
+            var selectsPods = client is not { Namespace: null, DeclaredNamespaceLabels: null, DeclaredPodLabels: null };
+            if (client.Cidr is not null && selectsPods)
             {
                 violations.AddConflict(
                     $"{name}.Cidr", "the same entry describes pods", "A client is either an address or a pod.",
@@ -83,8 +83,10 @@ internal static class ClientRules
                     ValueRules.Namespace($"{name}.Namespace", value, violations);
             });
             violations.Check(
-                client.NamespaceLabels, labels => ValueRules.Labels($"{name}.NamespaceLabels", labels, violations));
-            violations.Check(client.PodLabels, labels => ValueRules.Labels($"{name}.PodLabels", labels, violations));
+                client.DeclaredNamespaceLabels,
+                labels => ValueRules.Labels($"{name}.NamespaceLabels", labels, violations));
+            violations.Check(
+                client.DeclaredPodLabels, labels => ValueRules.Labels($"{name}.PodLabels", labels, violations));
         }
     }
 }

@@ -148,33 +148,35 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         return rule;
     }
 
-    private static NetworkPolicyPeerArgs Peer(RedisClientArgs client)
+    private NetworkPolicyPeerArgs Peer(RedisClientArgs client)
     {
         if (client.Cidr is { } cidr)
             return new NetworkPolicyPeerArgs { IpBlock = new IPBlockArgs { Cidr = cidr } };
         var pods = new LabelSelectorArgs();
-        if (client.PodLabels is { } labels)
+        if (client.DeclaredPodLabels is { } labels)
             pods.MatchLabels = labels;
         var peer = new NetworkPolicyPeerArgs { PodSelector = pods };
-        if (client.Namespace is not null || client.NamespaceLabels is not null)
+        if (client.Namespace is not null || client.DeclaredNamespaceLabels is not null)
             peer.NamespaceSelector = new LabelSelectorArgs { MatchLabels = NamespaceLabels(client) };
         return peer;
     }
 
     private Output<AdmittedPods> DescribePods(RedisClientArgs client)
     {
-        var isOwnNamespace = client.Namespace is null && client.NamespaceLabels is null;
-        var namespaces = NamespaceLabels(isOwnNamespace ? new() { Namespace = scope.Namespace } : client);
-        var pods = client.PodLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty);
+        var namespaces = NamespaceLabels(client);
+        var pods = client.DeclaredPodLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty);
         return Output.Tuple(namespaces, pods).Apply(labels => new AdmittedPods(labels.Item1, labels.Item2));
     }
 
-    private static Output<ImmutableDictionary<string, string>> NamespaceLabels(RedisClientArgs client)
+    private Output<ImmutableDictionary<string, string>> NamespaceLabels(RedisClientArgs client)
     {
-        var declared = client.NamespaceLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty);
-        return Output.Tuple(Inputs.Text(client.Namespace), declared).Apply(values =>
+        var declared = client.DeclaredNamespaceLabels ?? new();
+        return Output.Tuple(Inputs.Text(client.Namespace), declared.ToOutput(), scope.Namespace).Apply(values =>
         {
-            var (name, labels) = values;
+            var (name, labels, ownNamespace) = values;
+            // An empty selector would admit all namespaces.
+            if (name is "" && labels.IsEmpty)
+                name = ownNamespace;
             return name is "" or AnyNamespace ? labels : labels.SetItem(NamespaceNameLabel, name);
         });
     }

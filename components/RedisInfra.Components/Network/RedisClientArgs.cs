@@ -17,11 +17,15 @@ public sealed class RedisClientArgs : ResourceArgs
 
     /// <summary>Labels of the pods' namespaces.</summary>
     /// <value>None unless set.</value>
-    public InputMap<string>? NamespaceLabels { get; set; }
+    public InputMap<string> NamespaceLabels
+    {
+        get => DeclaredNamespaceLabels ??= new();
+        set => DeclaredNamespaceLabels = value;
+    }
 
     /// <summary>Labels of the pods.</summary>
     /// <value>All pods unless set.</value>
-    public InputMap<string>? PodLabels { get; set; }
+    public InputMap<string> PodLabels { get => DeclaredPodLabels ??= new(); set => DeclaredPodLabels = value; }
 
     /// <summary>
     /// Addresses outside of the Kubernetes cluster, for node ports and load balancers. An entry has either this network
@@ -29,4 +33,8 @@ public sealed class RedisClientArgs : ResourceArgs
     /// </summary>
     /// <value>A network such as 10.0.0.0/8; none unless set.</value>
     public Input<string>? Cidr { get; set; }
+
+    internal InputMap<string>? DeclaredNamespaceLabels { get; private set; }
+
+    internal InputMap<string>? DeclaredPodLabels { get; private set; }
 }

@@ -60,7 +60,7 @@ public sealed class RedisExternalArgs : ResourceArgs
 
     /// <summary>The arguments of a Service.</summary>
     /// <param name="families">The IP family policy; null for the default of Kubernetes.</param>
-    internal RedisServiceArgs ServiceWith(string? families) => new()
+    internal RedisServiceArgs ServiceWith(RedisIpFamilyPolicy? families) => new()
     {
         Type = Type,
         Annotations = Annotations,

@@ -51,12 +51,9 @@ public sealed class RedisServiceArgs : ResourceArgs
     /// <summary>
     /// Whether the Service has IPv4 and IPv6 addresses. The DNS names of its pods have the same families.
     /// </summary>
-    /// <value>
-    /// SingleStack, PreferDualStack or RequireDualStack; chosen by Kubernetes unless set, usually one address.
-    /// </value>
+    /// <value>Chosen by Kubernetes unless set, usually one address.</value>
     [OnChange(ChangeKind.Live)]
-    [Choices("SingleStack", "PreferDualStack", "RequireDualStack")]
-    public string? IpFamilyPolicy { get; set; }
+    public RedisIpFamilyPolicy? IpFamilyPolicy { get; set; }
 
     /// <summary>
     /// The time for which new connections from one client address go to the same pod (sessionAffinity ClientIP).

@@ -28,7 +28,7 @@ internal static class ServiceBuilder
     /// </param>
     /// <param name="ports">The ports of the pods.</param>
     public static ServiceArgs Headless(
-        ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, string? policy,
+        ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, RedisIpFamilyPolicy? policy,
         params IEnumerable<ServicePortArgs> ports)
     {
         var spec = new ServiceSpecArgs
@@ -38,7 +38,7 @@ internal static class ServiceBuilder
             Selector = Inputs.Map(Labels.ForService(Labels.WithoutName(selector))),
         };
         if (policy is { } families)
-            spec.IpFamilyPolicy = families;
+            spec.IpFamilyPolicy = $"{families}";
         foreach (var port in ports)
             spec.Ports.Add(port);
         return new ServiceArgs { Metadata = metadata, Spec = spec };
@@ -83,7 +83,7 @@ internal static class ServiceBuilder
             Selector = Inputs.Map(Labels.ForService(selector)),
         };
         if (args.IpFamilyPolicy is { } families)
-            spec.IpFamilyPolicy = families;
+            spec.IpFamilyPolicy = $"{families}";
         if (isAlwaysOpen)
             spec.PublishNotReadyAddresses = true;
         if (args.IsEarly)

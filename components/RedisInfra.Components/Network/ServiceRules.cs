@@ -15,7 +15,6 @@ internal static class ServiceRules
     public static void Check(string field, RedisServiceArgs service, Violations violations)
     {
         InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, violations);
-        ChoicesAttribute.Check<RedisServiceArgs>($"{field}.IpFamilyPolicy", service.IpFamilyPolicy, violations);
         violations.Check(service.NodePort, value => NodePort(field, value, service.Type, violations));
         violations.Check(service.ClientAffinity, time => violations.RequireWholeSeconds(
             $"{field}.ClientAffinity", time, ServerDefaults.OneSecond, ServerDefaults.MaxAffinity));

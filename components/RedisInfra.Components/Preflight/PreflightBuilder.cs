@@ -54,7 +54,7 @@ internal sealed class PreflightBuilder
     /// <summary>Declares the preflight. All later children of the component wait for it.</summary>
     public void Declare()
     {
-        var tolerance = _scope.Args.FaultTolerance switch
+        var tolerance = _scope.Args.Placement.FaultTolerance switch
         {
             RedisFaultTolerance.Zone => FaultTolerance.Zone,
             RedisFaultTolerance.Node => FaultTolerance.Node,
@@ -86,10 +86,10 @@ internal sealed class PreflightBuilder
     /// <param name="prefix">The text before "Storage" in the argument's path.</param>
     /// <param name="storage">The storage.</param>
     /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
-    public void AddStorage(string prefix, RedisStorage storage, string key = ImmutableKeys.Storage)
+    public void AddStorage(string prefix, DataStorage storage, string key = ImmutableKeys.Storage)
     {
         Needs.Immutable.Add(key, Format(storage));
-        if (storage is not RedisStorage.Claims pvcs)
+        if (storage is not DataStorage.Claims pvcs)
             return;
 
         var storageClass = Inputs.OrNull(pvcs.StorageClass?.ToOutput());
@@ -115,7 +115,7 @@ internal sealed class PreflightBuilder
     public void AddPlacement(string pods, int count, Placement placement)
     {
         var pod = placement.Pod;
-        if (placement.Spread == RedisSpread.Preferred && pod.TopologySpread.Count == 0)
+        if (placement.Args is { Spread: RedisSpread.Preferred, TopologySpread: [] })
             return;
 
         Needs.Places.AddRange(placement.RequiredSpreads.Apply(
@@ -145,13 +145,13 @@ internal sealed class PreflightBuilder
             _scope.Inventory.RequiresTls = true;
         if (tls?.Issuer is not null)
             Require(PublishedRoles.Certificates);
-        if (tls?.Secret is not { } secret)
+        if (tls?.SecretName is not { } secret)
             return;
 
         var need = Output.Tuple(secret.ToOutput(), _scope.NamespaceDomain).Apply(values =>
         {
             var (secretName, domain) = values;
-            return new CertificateNeed("Tls.Secret", secretName, [.. hosts.Select(host => $"{host}.{domain}")]);
+            return new CertificateNeed("Tls.SecretName", secretName, [.. hosts.Select(host => $"{host}.{domain}")]);
         });
         Needs.Certificates.Add(need.Apply(certificate => SpecJson.Write(certificate)));
     }
@@ -187,11 +187,11 @@ internal sealed class PreflightBuilder
     }
 
     /// <summary>The storage as the preflight records it. Other words would count as another storage.</summary>
-    private static Input<string> Format(RedisStorage storage) => storage switch
+    private static Input<string> Format(DataStorage storage) => storage switch
     {
-        RedisStorage.Claims => "claims",
-        RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
-        RedisStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
+        DataStorage.Claims => "claims",
+        DataStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
+        DataStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
         _ => "ephemeral",
     };
 

@@ -58,7 +58,8 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         _ = new Rollout(scope.ChildName("proxy-rollout"), args, scope.ChildAfterAll());
     }
 
-    private static bool MayMovePods(ComponentScope scope) => scope.Args.FaultTolerance != RedisFaultTolerance.None;
+    private static bool MayMovePods(ComponentScope scope) =>
+        scope.Args.Placement.FaultTolerance != RedisFaultTolerance.None;
 
     internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)
     {

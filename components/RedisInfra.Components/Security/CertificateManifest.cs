@@ -20,7 +20,7 @@ internal static class CertificateManifest
         return Output.Tuple(
             scope.Namespace, names, Inputs.Text(args.Issuer!), (args.IssuerKind ?? "Issuer").ToOutput(),
             (args.IssuerGroup ?? "cert-manager.io").ToOutput(),
-            args.ValidityDays?.ToOutput() ?? Output.Create(0)).Apply(parts =>
+            args.Validity?.Apply(time => time.Days) ?? Output.Create(0)).Apply(parts =>
         {
             var (ns, hosts, issuerName, kind, group, days) = parts;
             var spec = new JsonObject

@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Encryption with TLS: for clients at port 6380, and for replication, the cluster bus, Sentinels, scripts and the
-/// provider. Without <see cref="Secret"/>, the component has a certificate authority of its own, in the Pulumi state.
+/// provider. Without <see cref="SecretName"/>, the component has a CA of its own, in the Pulumi state.
 /// </summary>
 public sealed class RedisTlsArgs : ResourceArgs
 {
@@ -14,7 +14,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     /// </summary>
     /// <value>A name; none unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public Input<string>? Secret { get; set; }
+    public Input<string>? SecretName { get; set; }
 
     /// <summary>
     /// The name of an issuer of cert-manager that signs the certificate, instead of the component's own CA. The issuer
@@ -35,7 +35,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<string>? IssuerGroup { get; set; }
 
     /// <summary>
-    /// Whether clients must present a certificate that the CA has signed. This setting needs <see cref="Secret"/> or
+    /// Whether clients must present a certificate that the CA has signed. This needs <see cref="SecretName"/> or
     /// <see cref="Issuer"/>, because the component's own CA signs no certificates for clients.
     /// </summary>
     /// <value>false unless set.</value>
@@ -59,9 +59,11 @@ public sealed class RedisTlsArgs : ResourceArgs
     /// The time until the certificate expires. An update renews it when less than a third of this time is left.
     /// cert-manager renews its certificates by itself.
     /// </summary>
-    /// <value>Days; 3650 unless set, or the default of cert-manager with an issuer.</value>
+    /// <value>
+    /// 1 to 36500 days, rounded down; 3650 days unless set, or the default of cert-manager with an issuer.
+    /// </value>
     [OnChange(ChangeKind.Live)]
-    public Input<int>? ValidityDays { get; set; }
+    public Input<TimeSpan>? Validity { get; set; }
 
     /// <summary>
     /// Any string. When it changes, the component gets a new CA and a new certificate, for example because a key has

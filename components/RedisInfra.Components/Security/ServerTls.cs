@@ -39,7 +39,7 @@ internal sealed record ServerTls(
     {
         if (args is null)
             return null;
-        if (args.Secret is { } secret)
+        if (args.SecretName is { } secret)
             return new ServerTls(ServerPorts.With(args), secret.ToOutput(), OwnCertificate: null, CaCertificate: null);
 
         externalHosts ??= Output.Create(ImmutableArray<string>.Empty);
@@ -63,7 +63,7 @@ internal sealed record ServerTls(
     /// <summary>A certificate of the component's own CA.</summary>
     private static ServerTls Generate(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
-        var days = args.ValidityDays?.ToOutput() ?? Output.Create(ValidityDays);
+        var days = args.Validity?.Apply(time => time.Days) ?? Output.Create(ValidityDays);
         var revision = Inputs.OrNull(args.Revision?.ToOutput());
         var nextRevision = Inputs.OrNull(args.NextRevision?.ToOutput());
         var spec = Output.Tuple(scope.Namespace, names, days, revision, nextRevision).Apply(values =>

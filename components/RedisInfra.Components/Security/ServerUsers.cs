@@ -56,7 +56,7 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
         }
 
         var auth = RedisAuth.Create(scope, args.Password, secretName, labels);
-        var rules = args.TakeOver is null ? AllRules : TakeoverRules;
+        var rules = args.Takeover is null ? AllRules : TakeoverRules;
         return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared, rules: rules));
     }
 

@@ -18,18 +18,19 @@ internal static class TlsRules
                     "Write it like redis.example.com, *.example.com or 10.1.2.3.");
             }
 
-            if (tls.Secret is not null && names.Length > 0)
-                AddIneffective("Names", "Tls.Secret", violations);
+            if (tls.SecretName is not null && names.Length > 0)
+                AddIneffective("Names", "Tls.SecretName", violations);
         });
-        if (tls.ValidityDays is { } validity)
+        if (tls.Validity is { } validity)
         {
-            violations.RequireRange("Tls.ValidityDays", validity, 1, MaxDays);
-            if (tls.Secret is not null)
-                AddIneffective("ValidityDays", "Tls.Secret", violations);
+            violations.Check(validity, time => violations.RequireRange(
+                "Tls.Validity", time, TimeSpan.FromDays(1), TimeSpan.FromDays(MaxDays)));
+            if (tls.SecretName is not null)
+                AddIneffective("Validity", "Tls.SecretName", violations);
         }
 
-        var hasOwnCa = tls is { Secret: null, Issuer: null };
-        var source = tls.Secret is null ? "Tls.Issuer" : "Tls.Secret";
+        var hasOwnCa = tls is { SecretName: null, Issuer: null };
+        var source = tls.SecretName is null ? "Tls.Issuer" : "Tls.SecretName";
         if (!hasOwnCa && tls.Revision is not null)
             AddIneffective("Revision", source, violations);
         if (!hasOwnCa && tls.NextRevision is not null)
@@ -37,13 +38,13 @@ internal static class TlsRules
         if (hasOwnCa && tls.ClientCertificates)
         {
             violations.AddConflict(
-                "Tls.ClientCertificates", "neither `Tls.Secret` nor `Tls.Issuer` is set",
+                "Tls.ClientCertificates", "neither `Tls.SecretName` nor `Tls.Issuer` is set",
                 "The component's own CA signs no certificates for clients.",
                 "Use a Secret or an issuer whose CA also signs the certificates of your applications.");
         }
 
-        if (tls is { Issuer: not null, Secret: not null })
-            violations.AddConflict("Tls.Secret", "`Tls.Issuer` is set", "There can only be one certificate.");
+        if (tls is { Issuer: not null, SecretName: not null })
+            violations.AddConflict("Tls.SecretName", "`Tls.Issuer` is set", "There can only be one certificate.");
 
         if (tls.Issuer is null && (tls.IssuerKind ?? tls.IssuerGroup) is not null)
         {

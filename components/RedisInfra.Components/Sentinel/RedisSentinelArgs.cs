@@ -5,15 +5,15 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of a <see cref="RedisSentinel"/>.</summary>
 public sealed class RedisSentinelArgs : RedisServerArgs
 {
-    /// <summary>The number of replicas of the master. A Sentinel set is one shard.</summary>
+    /// <summary>The number of replicas of the master.</summary>
     /// <value>1 to 19; 2 unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public int ReplicasPerShard { get; set; } = SentinelDefaults.Members - 1;
+    public int Replicas { get; set; } = SentinelDefaults.Members - 1;
 
     /// <summary>The number of Redis servers: the master and its replicas.</summary>
-    internal int Members => 1 + ReplicasPerShard;
+    internal int Members => 1 + Replicas;
 
-    private protected override bool HasReplicas => ReplicasPerShard > 0;
+    private protected override bool HasReplicas => Replicas > 0;
 
     /// <summary>
     /// The name by which clients ask the Sentinels for the master, such as mymaster. It can't be changed later.
@@ -54,17 +54,15 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// min-replicas-max-lag 10). A master that is cut off by a network partition refuses writes whatever this value is.
     /// Above 0, writes also stop when too many replicas fail.
     /// </summary>
-    /// <value>0 to <see cref="ReplicasPerShard"/>; 0 unless set.</value>
+    /// <value>0 to <see cref="Replicas"/>; 0 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int? MinReplicasToWrite { get; set; }
 
     /// <summary>Memory and CPU of each Sentinel.</summary>
     /// <value>64Mi and 50m unless set.</value>
-    public RedisResourcesArgs SentinelResources { get; set; } = new()
-    {
-        Memory = Quantity.Mebibytes(64),
-        Cpu = Quantity.Millicores(50),
-    };
+    public RedisResourcesArgs SentinelResources { get; set; } = new();
+
+    internal ContainerResources EffectiveSentinelResources => SentinelResources.OrDefaults("64Mi", "50m");
 
     /// <summary>
     /// The password of the Sentinels. Clients such as StackExchange.Redis use the same password for Sentinels and
@@ -83,7 +81,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// password unless it declares its own.
     /// </value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<RedisUserArgs> SentinelUsers { get; set; } = [];
+    public List<RedisUserArgs> SentinelUsers { get; set; } = [];
 
     /// <summary>
     /// The proxies (HAProxy) for writes and reads. They follow failovers, so clients need no support for Sentinel.

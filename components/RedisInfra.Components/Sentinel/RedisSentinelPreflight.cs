@@ -36,7 +36,7 @@ internal static class RedisSentinelPreflight
         preflight.AddCertificate(
             args.Tls, layout.SentinelName, $"{layout.MemberPods[0]}.{layout.NodesName}",
             $"{layout.SentinelPods[0]}.{layout.SentinelNodesName}");
-        if (args.Storage is RedisStorage.Nfs)
+        if (args.Storage is DataStorage.Nfs)
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);
         RestoreRules.AddNeeds(preflight, "", args.Restore);
@@ -51,7 +51,7 @@ internal static class RedisSentinelPreflight
         preflight.AddImage("Image", scope.Args.Image);
         preflight.AddService("SentinelService", scope.Args.SentinelService, scope.Layout.SentinelName);
         preflight.AddStorage("", scope.Spec.Storage);
-        preflight.Nfs.AddStorage("", scope.Spec.Storage, scope.Layout.MemberPods, scope.Args.Resources);
+        preflight.Nfs.AddStorage("", scope.Spec.Storage, scope.Layout.MemberPods, scope.Args.EffectiveResources);
         preflight.AddGroup(scope.Spec.ToGroup());
         preflight.AddStatefulSet(scope.Layout.WorkloadName, scope.Spec.Members);
         preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);

@@ -17,7 +17,9 @@ public sealed class RedisSentinelProxyArgs : ResourceArgs
 
     /// <summary>Memory and CPU of each proxy.</summary>
     /// <value>128Mi and 250m unless set. All proxies together need up to twice the CPU of the master.</value>
-    public RedisResourcesArgs Resources { get; set; } = new() { Memory = Quantity.Mebibytes(128) };
+    public RedisResourcesArgs Resources { get; set; } = new();
+
+    internal ContainerResources EffectiveResources => Resources.OrDefaults("128Mi", "250m");
 
     /// <summary>The Service for writes, and for reads that need the latest data. It leads to the master.</summary>
     /// <value>ClusterIP unless set.</value>

@@ -28,14 +28,14 @@ internal sealed class RedisSentinelScope(
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Create(Name, Labels.NodeComponent))
     {
-        SharedPvc = Spec.Storage is RedisStorage.Nfs { ExportPerMember: false }
+        SharedPvc = Spec.Storage is DataStorage.Nfs { ExportPerMember: false }
             ? $"{Layout.WorkloadName}-data"
             : null,
     };
 
     /// <summary>Aliases lead to the proxies or to the Sentinels.</summary>
     public TakeoverDestination TakeoverDestination =>
-        new(BackupTopology.Sentinel, Args, Shards: 1, Args.ReplicasPerShard)
+        new(BackupTopology.Sentinel, Args, Shards: 1, Args.Replicas)
         {
             WriteRoute = Args.Proxy is null ? null : ProxyRoute,
             WriteServiceTypes = Args.Proxy is { } proxy
@@ -55,7 +55,7 @@ internal sealed class RedisSentinelScope(
 
     /// <summary>The placement of members, Sentinels or proxies. Each of these groups is spread separately.</summary>
     public Placement PlacementOf(Dictionary<string, string> selector) =>
-        new(Args.Pod, selector, Spec.Spread, Args.TopologyKey);
+        new(Args.Pod, selector, Args.Placement);
 
     private IEnumerable<ShardHost> HostsIn(string domain) =>
         Layout.MemberPods.Select(pod => new ShardHost(Name, $"{pod}.{domain}"));

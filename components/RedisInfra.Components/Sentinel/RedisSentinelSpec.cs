@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>The validated plain arguments.</summary>
 internal sealed record RedisSentinelSpec(
     string Name, int Members, int Sentinels, int Quorum, TimeSpan DownAfter, TimeSpan FailoverTimeout,
-    int MinReplicasToWrite, RedisStorage Storage, RedisPersistence Persistence, RedisSpread Spread, int Proxies,
+    int MinReplicasToWrite, DataStorage Storage, RedisPersistence Persistence, int Proxies,
     string MasterName)
 {
     public bool HasProxies => Proxies > 0;
@@ -21,7 +21,6 @@ internal sealed record RedisSentinelSpec(
         MinReplicasToWrite: args.MinReplicasToWrite ?? 0,
         args.Storage,
         args.Persistence,
-        args.Spread,
         Proxies: args.Proxy?.Replicas ?? 0,
         MasterName: args.MasterName ?? name);
 

@@ -29,9 +29,9 @@ internal static class RedisSentinelValidation
         CheckCounts(args, violations);
         CheckTimes(args, violations);
         ServerRules.Check(args, name, s_managed, violations);
-        ValueRules.Memory(
-            "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
-            args.SentinelResources.Memory, violations);
+        ValueRules.Resources(
+            "SentinelResources", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
+            args.SentinelResources, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser(nameof(args.SentinelPassword), args.SentinelPassword);
         UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, violations);
@@ -64,7 +64,7 @@ internal static class RedisSentinelValidation
         }
 
         // With neither a volume nor persistence, the user has plainly declared a cache.
-        if ((spec.Storage is RedisStorage.Ephemeral) != spec.Persistence.IsNone)
+        if ((spec.Storage is DataStorage.Ephemeral) != spec.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, argument: null, "The members keep their data only in their pods.",
@@ -105,8 +105,8 @@ internal static class RedisSentinelValidation
             "Proxy.Replicas", proxy.Replicas, 1, SentinelDefaults.MaxProxies,
             "To run without proxies, write Proxy = null, or `proxy: none` in a stack file.");
         ValueRules.Image("Proxy.Image", proxy.Image, violations);
-        ValueRules.Memory(
-            "Proxy.Resources.Memory", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources.Memory,
+        ValueRules.Resources(
+            "Proxy.Resources", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources,
             violations);
         ServiceRules.Check("Proxy.WriteService", proxy.WriteService, violations);
         ServiceRules.Check("Proxy.ReadService", proxy.ReadService, violations);
@@ -126,7 +126,7 @@ internal static class RedisSentinelValidation
     private static void CheckCounts(RedisSentinelArgs args, Violations violations)
     {
         violations.RequireRange(
-            "ReplicasPerShard", args.ReplicasPerShard, SentinelDefaults.MinMembers - 1, SentinelDefaults.MaxMembers - 1,
+            "Replicas", args.Replicas, SentinelDefaults.MinMembers - 1, SentinelDefaults.MaxMembers - 1,
             "A failover needs a replica, and each replica copies all data. A single server is a RedisStandalone.");
         violations.RequireOdd(
             "Sentinels", args.Sentinels, SentinelDefaults.MinSentinels, SentinelDefaults.MaxSentinels,
@@ -143,8 +143,8 @@ internal static class RedisSentinelValidation
         if (args.MinReplicasToWrite is { } replicas)
         {
             violations.RequireRange(
-                "MinReplicasToWrite", replicas, 0, args.ReplicasPerShard,
-                "A master that needs more replicas than `ReplicasPerShard` never accepts writes.");
+                "MinReplicasToWrite", replicas, 0, args.Replicas,
+                "A master that needs more replicas than `Replicas` never accepts writes.");
         }
     }
 

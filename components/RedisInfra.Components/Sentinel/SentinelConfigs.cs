@@ -11,7 +11,7 @@ internal static class SentinelConfigs
         PodScripts.Load("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
     /// <summary>The redis.conf of a member. It doesn't name a master: the agent finds the master.</summary>
-    public static string Member(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
+    public static string Member(DataStorage storage, RedisPersistence persistence, ServerConfigValues values)
     {
         var conf = new RedisConf();
         conf.Network();

@@ -43,7 +43,7 @@ internal static class SentinelProxies
     {
         Name = "haproxy",
         Image = proxy.Image,
-        ImagePullPolicy = scope.Args.ImagePullPolicy,
+        ImagePullPolicy = $"{scope.Args.ImagePullPolicy}",
         Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
         Ports =
         {
@@ -52,7 +52,7 @@ internal static class SentinelProxies
             ContainerBuilder.Port("live", SentinelDefaults.LivePort),
             ContainerBuilder.Port("ready", SentinelDefaults.ReadyPort),
         },
-        Resources = ContainerBuilder.Resources(proxy.Resources),
+        Resources = ContainerBuilder.Resources(proxy.EffectiveResources),
         VolumeMounts = PodBuilder.Mounts(),
         SecurityContext = ContainerBuilder.Restricted(),
         StartupProbe = ContainerBuilder.Probe(

@@ -59,7 +59,7 @@ internal static class SentinelWorkloads
         var layout = scope.Layout;
         var labels = Labels.Create(scope.Name, Labels.NodeComponent);
         var selector = Labels.Selector(scope.Name);
-        var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain) with
+        var pod = Pod(scope, args.EffectiveResources, ServerKind.Member, scope.Domain) with
         {
             HasMemoryGuard = ServerConfig.IsGuarded(args),
         };
@@ -94,16 +94,16 @@ internal static class SentinelWorkloads
         {
             Name = ServerContainers.Sentinel,
             Image = args.Image,
-            ImagePullPolicy = args.ImagePullPolicy,
+            ImagePullPolicy = $"{args.ImagePullPolicy}",
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh", args.Engine.Program() },
             Ports = { ContainerBuilder.Port("sentinel", SentinelDefaults.Port) },
             // This variable tells cli.sh that it runs in the pod of a Sentinel.
             Env = { id },
-            Resources = ContainerBuilder.Resources(args.SentinelResources),
+            Resources = ContainerBuilder.Resources(args.EffectiveSentinelResources),
             VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount()),
             SecurityContext = ContainerBuilder.Restricted(),
         };
-        var pod = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
+        var pod = Pod(scope, args.EffectiveSentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
         var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys?.Sentinels };
         var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, placement, config, sentinel);
         spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
@@ -113,7 +113,7 @@ internal static class SentinelWorkloads
     }
 
     private static AgentPod Pod(
-        RedisSentinelScope scope, RedisResourcesArgs resources, ServerKind kind, Output<string> domain,
+        RedisSentinelScope scope, ContainerResources resources, ServerKind kind, Output<string> domain,
         params EnvVarArgs[] env)
     {
         var name = new EnvVarArgs

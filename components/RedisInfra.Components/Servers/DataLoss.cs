@@ -23,12 +23,12 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
     /// </summary>
     private static readonly TimeSpan s_writeBack = TimeSpan.FromSeconds(35);
 
-    public static DataLoss From(RedisStorage storage, RedisPersistence persistence)
+    public static DataLoss From(DataStorage storage, RedisPersistence persistence)
     {
         if (persistence.IsNone)
             return new DataLoss(null, null, "each restart loses all data: nothing is persisted");
-        var kept = Kept(persistence, storage is RedisStorage.Nfs);
-        return storage is RedisStorage.Ephemeral
+        var kept = Kept(persistence, storage is DataStorage.Nfs);
+        return storage is DataStorage.Ephemeral
             ? kept with { WhenMachineCrashes = null, Text = $"deleting the pod loses all data; {kept.Text}" }
             : kept;
     }
@@ -45,7 +45,7 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
         AofSync.BySystem => new(
             TimeSpan.Zero, s_writeBack,
             "a crash of Redis loses nothing, a crash of the machine the writes of about 30 s (appendfsync no)"),
-        _ => OfSnapshots(persistence.SnapshotRules),
+        _ => OfSnapshots(persistence.RulesOrDefaults),
     };
 
     private static DataLoss OfSnapshots(IReadOnlyList<RedisSnapshotRule> rules)

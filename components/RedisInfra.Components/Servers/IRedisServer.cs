@@ -5,16 +5,17 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of a Redis server in any topology.</summary>
 internal interface IRedisServer
 {
-    RedisStorage Storage { get; }
+    DataStorage Storage { get; }
     RedisPersistence Persistence { get; }
     RedisResourcesArgs Resources { get; }
+    ContainerResources EffectiveResources { get; }
     Input<int>? MaxMemoryPercent { get; }
     bool MemoryGuard { get; }
-    Input<string> MaxMemoryPolicy { get; }
-    string? AllowDataLoss { get; }
+    RedisMaxMemoryPolicy MaxMemoryPolicy { get; }
+    List<string> AllowDataLoss { get; }
 
     InputMap<string> Config { get; }
-    IReadOnlyList<RedisModule> Modules { get; }
+    List<RedisModule> Modules { get; }
     RedisRestoreArgs? Restore { get; }
 
     /// <summary>Whether each master has replicas.</summary>

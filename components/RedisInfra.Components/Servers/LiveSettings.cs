@@ -21,10 +21,10 @@ internal static class LiveSettings
     /// </param>
     /// <param name="server">The server's arguments.</param>
     public static Output<string> Render(RedisScope scope, IRedisServer server) =>
-        Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput(), ShareOf(scope, server))
+        Output.Tuple(server.Config.ToOutput(), ShareOf(scope, server))
         .After(scope.Namespace).Apply(values =>
         {
-            var (policy, config, share) = values;
+            var (config, share) = values;
             // As a live setting, this reaches all masters before an update restarts the first replica.
             if (!config.Keys.Contains(ReplicaLink.PingSetting, StringComparer.OrdinalIgnoreCase))
                 config = config.Add(ReplicaLink.PingSetting, $"{ReplicaLink.DefaultPingSeconds}");
@@ -35,7 +35,7 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 // In lower case, as Redis reports them, because the agent compares names.
                 .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
-            return $"maxmemory-policy {policy}\n{string.Concat(lines)}{share}";
+            return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}";
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>

@@ -83,7 +83,7 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public RedisTakeOverArgs? TakeOver { get; set; }
+    public RedisTakeoverArgs? Takeover { get; set; }
 
     /// <summary>
     /// The names of additional Services that lead to this deployment. A takeover points existing Services with these
@@ -91,7 +91,7 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// </summary>
     /// <value>name or namespace/name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<string> Aliases { get; set; } = [];
+    public List<string> ServiceAliases { get; set; } = [];
 
     /// <summary>
     /// Set this when another deployment takes over this deployment and its Services for clients. Updates then no longer

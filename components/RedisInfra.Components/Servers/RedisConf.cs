@@ -48,7 +48,7 @@ internal sealed class RedisConf
             Line("repl-backlog-size", ServerLimits.DefaultBacklog(budget.Data));
     }
 
-    public void Persistence(RedisStorage storage, RedisPersistence persistence)
+    public void Persistence(DataStorage storage, RedisPersistence persistence)
     {
         Section("Persistence.");
         Line("dir", "/data");
@@ -60,8 +60,8 @@ internal sealed class RedisConf
             _ => "everysec",
         });
         // On NFS, a sync during a rewrite blocks the main thread for seconds (redis.io, "Diagnosing latency issues").
-        Line("no-appendfsync-on-rewrite", storage is RedisStorage.Nfs ? "yes" : "no");
-        Line("save", persistence.Snapshots ? Rules(persistence.SnapshotRules) : "\"\"");
+        Line("no-appendfsync-on-rewrite", storage is DataStorage.Nfs ? "yes" : "no");
+        Line("save", persistence.Snapshots ? Rules(persistence.RulesOrDefaults) : "\"\"");
     }
 
     /// <summary>Adds the caller's modules and directives.</summary>

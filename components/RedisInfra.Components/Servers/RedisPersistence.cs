@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <see cref="Both"/>. A server that stops normally writes everything; each option says what a crash can lose. Source:
 /// redis.io, "Redis persistence".
 /// </summary>
-public sealed record RedisPersistence
+public sealed class RedisPersistence
 {
     /// <summary>The defaults of Redis: after 1 h with 1 change, 5 min with 100, 1 min with 10,000.</summary>
     private static readonly IReadOnlyList<RedisSnapshotRule> s_usualRules =
@@ -16,7 +16,7 @@ public sealed record RedisPersistence
     private readonly bool? _snapshots;
 
     /// <summary>Nothing is written: every restart loses all data.</summary>
-    public static RedisPersistence None { get; } = new() { AppendOnly = AofSync.Off, Snapshots = false };
+    public static RedisPersistence None => new() { AppendOnly = AofSync.Off, Snapshots = false };
 
     /// <summary>Whether an append-only file is written, and when it reaches the disk.</summary>
     /// <value><see cref="AofSync.EverySecond"/> unless set.</value>
@@ -26,13 +26,15 @@ public sealed record RedisPersistence
     /// <value>Unless set, true without an append-only file or with <see cref="SnapshotRules"/>, else false.</value>
     public bool Snapshots
     {
-        get => _snapshots ?? (AppendOnly == AofSync.Off || SnapshotRules != s_usualRules);
+        get => _snapshots ?? (AppendOnly == AofSync.Off || SnapshotRules.Count > 0);
         init => _snapshots = value;
     }
 
     /// <summary>The rules for snapshots. A snapshot is saved as soon as one rule applies.</summary>
-    /// <value>1 to 16; after 1 h with 1 change, 5 min with 100, 1 min with 10,000 unless set.</value>
-    public IReadOnlyList<RedisSnapshotRule> SnapshotRules { get; init; } = s_usualRules;
+    /// <value>At most 16; after 1 h with 1 change, 5 min with 100, 1 min with 10,000 unless set.</value>
+    public List<RedisSnapshotRule> SnapshotRules { get; init; } = [];
+
+    internal IReadOnlyList<RedisSnapshotRule> RulesOrDefaults => SnapshotRules is [] ? s_usualRules : SnapshotRules;
 
     /// <summary>Only snapshots. A crash of Redis or of the machine loses all writes since the last snapshot.</summary>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
@@ -54,7 +56,7 @@ public sealed record RedisPersistence
     /// <param name="sync">When the append-only file is written to disk.</param>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
     public static RedisPersistence Both(AofSync sync = AofSync.EverySecond, params RedisSnapshotRule[] rules) =>
-        new() { AppendOnly = sync, Snapshots = true, SnapshotRules = rules.Length == 0 ? s_usualRules : rules };
+        new() { AppendOnly = sync, Snapshots = true, SnapshotRules = [.. rules] };
 
     /// <summary>Whether nothing is persisted.</summary>
     internal bool IsNone => AppendOnly == AofSync.Off && !Snapshots;

@@ -11,9 +11,9 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
 {
     public abstract override RedisComponentArgs Args { get; }
 
-    public override IReadOnlyList<string> Aliases => Args.Aliases;
+    public override IReadOnlyList<string> Aliases => Args.ServiceAliases;
 
-    public override string? AllowDataLoss => (Args as RedisServerArgs)?.AllowDataLoss;
+    public override string? AllowDataLoss => Inputs.Joined((Args as RedisServerArgs)?.AllowDataLoss);
 
     public bool HasBackups => Args.Backups is not null;
 

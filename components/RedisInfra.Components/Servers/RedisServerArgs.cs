@@ -15,7 +15,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// </summary>
     /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
+    public DataStorage Storage { get; set; } = new DataStorage.Claims();
 
     /// <summary>
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
@@ -26,7 +26,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public RedisPersistence Persistence { get; set; } = new();
 
     /// <summary>Memory and CPU of each server.</summary>
-    /// <value>512Mi and 250m unless set.</value>
+    /// <value>At least 64Mi; 512Mi and 250m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>
@@ -46,17 +46,17 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public bool MemoryGuard { get; set; } = true;
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
-    /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
+    /// <value><see cref="RedisMaxMemoryPolicy.NoEviction"/> unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
+    public RedisMaxMemoryPolicy MaxMemoryPolicy { get; set; }
 
     /// <summary>
     /// Allows changes that lose or evict keys. Such a change is refused at first, with a message that contains a
     /// consent code. Put that code here to allow that one change. <c>always</c> allows all such changes, for a cache.
     /// </summary>
-    /// <value>Codes or always, separated by commas; none unless set.</value>
+    /// <value>Codes or always; none unless set.</value>
     [OnChange(ChangeKind.Nothing)]
-    public string? AllowDataLoss { get; set; }
+    public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
     /// Whether the default user can log in. This user has all ACL permissions. If it is disabled, applications need one
@@ -69,7 +69,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// <summary>ACL users. Changes of users, passwords and rules restart nothing.</summary>
     /// <value>At most 100; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<RedisUserArgs> Users { get; set; } = [];
+    public List<RedisUserArgs> Users { get; set; } = [];
 
     /// <summary>
     /// Additional directives of redis.conf. Most change without a restart. Directives that the component sets itself
@@ -82,7 +82,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// <summary>Redis modules to load.</summary>
     /// <value>None unless set, even if the image contains modules.</value>
     [OnChange(ChangeKind.Restart)]
-    public IReadOnlyList<RedisModule> Modules { get; set; } = [];
+    public List<RedisModule> Modules { get; set; } = [];
 
     /// <summary>
     /// Fills the deployment from a backup, once, before clients are let in. It can also fill only the shards or
@@ -91,6 +91,10 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }
+
+    internal ContainerResources EffectiveResources => Resources.OrServerDefaults();
+
+    ContainerResources IRedisServer.EffectiveResources => EffectiveResources;
 
     bool IRedisServer.IsBehindTwemproxy => IsShardOfPool;
 

@@ -62,7 +62,7 @@ internal static class ServerConfig
     /// </summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Pods/scripts/cli.sh");
 
-    public static string Render(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
+    public static string Render(DataStorage storage, RedisPersistence persistence, ServerConfigValues values)
     {
         var conf = new RedisConf();
         conf.Network();
@@ -82,19 +82,19 @@ internal static class ServerConfig
     /// The declared settings that the data check compares with the servers' data before they restart.
     /// </summary>
     public static Output<DataCheckSpec> CheckOf(RedisScope scope, IRedisServer server, int masters = 1) => Output
-        .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Args.Image.ToOutput())
+        .Tuple(ValuesOf(scope.Namespace, server), scope.Args.Image.ToOutput())
         .Apply(values =>
         {
-            var (config, policy, image) = values;
+            var (config, image) = values;
             return new DataCheckSpec(image, config.Memory.Bytes)
             {
                 MaxMemory = config.Budget.Data,
                 Backlog = config.AmountOf("repl-backlog-size"),
-                Policy = policy,
+                Policy = server.MaxMemoryPolicy.Word(),
                 Databases = (int?)config.AmountOf("databases") ?? ServerLimits.UsualDatabases,
                 Masters = masters,
                 Modules = [.. server.Modules.Select(module => module.Path)],
-                AllowDataLoss = server.AllowDataLoss ?? "",
+                AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
             };
         });
 
@@ -107,7 +107,7 @@ internal static class ServerConfig
     public static Output<ServerConfigValues> ValuesOf(IRedisServer server)
     {
         var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
-        return Output.Tuple(server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
+        return Output.Tuple(server.EffectiveResources.Memory.ToOutput(), percent, server.Config.ToOutput())
             .Apply(values =>
             {
                 var (memory, maxMemoryPercent, config) = values;
@@ -124,6 +124,6 @@ internal static class ServerConfig
     /// <summary>
     /// Whether the agent requests the CPU for the memory guard. The percentage doesn't count, because it changes live.
     /// </summary>
-    public static Output<bool> IsGuarded(IRedisServer server) => server.Resources.Memory.Apply(
+    public static Output<bool> IsGuarded(IRedisServer server) => server.EffectiveResources.Memory.Apply(
         memory => server.MemoryGuard && MemoryBudget.IsLargeEnoughForGuard(memory.Bytes));
 }

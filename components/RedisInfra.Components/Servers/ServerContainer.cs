@@ -9,12 +9,12 @@ internal static class ServerContainer
     public const string Name = "redis";
 
     public static ContainerArgs Create(
-        RedisComponentArgs server, RedisResourcesArgs resources, VolumeMountArgs data) =>
+        RedisComponentArgs server, ContainerResources resources, VolumeMountArgs data) =>
             new()
             {
                 Name = Name,
                 Image = server.Image,
-                ImagePullPolicy = server.ImagePullPolicy,
+                ImagePullPolicy = $"{server.ImagePullPolicy}",
                 Command = { server.Engine.Program(), PodLayout.Config },
                 Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
                 Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },

@@ -25,7 +25,7 @@ internal static class ServerRules
         MonitoringRules.Check(args.Monitoring, violations);
         BackupRules.Check(args.Backups, name, violations, (null, args.Config));
         RestoreRules.Check("", args.Restore, name, pool: null, violations);
-        TakeOverRules.Check(args, name, [args], violations);
+        TakeoverRules.Check(args, name, [args], violations);
     }
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>
@@ -39,15 +39,12 @@ internal static class ServerRules
         Persistence(prefix, server.Persistence, violations);
         Modules(prefix, server.Modules, image, violations);
         ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, violations);
-        ValueRules.Memory(
-            $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory,
+        ValueRules.Resources(
+            $"{prefix}Resources", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources,
             violations);
         violations.RequireRange(
             $"{prefix}MaxMemoryPercent", server.MaxMemoryPercent, 10, 90,
             "Redis needs the rest of the memory limit for buffers and copies.");
-        violations.Check(
-            server.MaxMemoryPolicy,
-            policy => violations.RequireOneOf($"{prefix}MaxMemoryPolicy", policy, ServerDefaults.MaxMemoryPolicies));
         violations.Check(server.Config, config =>
         {
             foreach (var (directive, value) in config.OrderBy(pair => pair.Key, StringComparer.Ordinal))
@@ -77,12 +74,11 @@ internal static class ServerRules
             return;
         var argument = $"{prefix}Persistence.SnapshotRules";
         var rules = persistence.SnapshotRules;
-        if (rules.Count is < 1 or > ServerDefaults.MaxSnapshotRules)
+        if (rules.Count > ServerDefaults.MaxSnapshotRules)
         {
             violations.Add(
                 ArgumentErrors.InvalidValue, argument, $"There are {rules.Count} rules for snapshots.",
-                remedy: $"Use 1 to {ServerDefaults.MaxSnapshotRules} rules, or set `{prefix}Persistence.Snapshots` to "
-                    + "false.");
+                remedy: $"Use at most {ServerDefaults.MaxSnapshotRules} rules.");
         }
 
         foreach (var (index, rule) in rules.Index())
@@ -97,17 +93,17 @@ internal static class ServerRules
     public static void WarnOfStorage(string prefix, IRedisServer server, Violations violations)
     {
         var writesFiles = !server.Persistence.IsNone || server.HasReplicas;
-        if (!writesFiles || server.Storage is RedisStorage.Nfs)
+        if (!writesFiles || server.Storage is DataStorage.Nfs)
             return;
 
         violations.Check<ServerConfigValues>(
             ServerConfig.ValuesOf(server),
             config => violations.Check(VolumeBuilder.SizeOf(server.Storage), size => Compare(config.Budget, size)));
 
-        void Compare(MemoryBudget budget, Quantity size)
+        void Compare(MemoryBudget budget, string declared)
         {
             var files = MemoryBudget.Files(budget.Data, persists: !server.Persistence.IsNone);
-            if (files <= size.Bytes)
+            if (!Quantity.TryParse(declared, out var size) || files <= size.Bytes)
                 return;
             violations.Add(
                 ArgumentErrors.SmallVolume, $"{prefix}Storage",

@@ -14,12 +14,16 @@ internal static class Acceptance
     public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string>? ns)
     {
         var name = StackCluster.NamespaceOf(ns, rules);
-        component.RefuseIfAny(rules);
+        var plain = rules.ToList();
+        var all = rules.AllAsync();
+        // Inputs that are literals, such as "2GB", have been checked by now, so they can be reported together.
+        if (plain.Count > 0)
+            component.RefuseIfAny(all.IsCompletedSuccessfully ? rules : plain);
         return Refusal.ThrowOnce(WaitAsync()).Apply(_ => name);
 
         async Task<bool> WaitAsync()
         {
-            component.RefuseIfAny(await rules.AllAsync().ConfigureAwait(false));
+            component.RefuseIfAny(await all.ConfigureAwait(false));
             return true;
         }
     }

@@ -22,6 +22,16 @@ internal static class Inputs
     public static InputMap<string> Map(IEnumerable<KeyValuePair<string, string>> values) =>
         values.ToImmutableDictionary(StringComparer.Ordinal);
 
+    /// <summary>The words with commas between them, as the provider reads them; null if there are none.</summary>
+    public static string? Joined(List<string>? words) => words is null or [] ? null : string.Join(',', words);
+
+    /// <summary>
+    /// Parses an amount. A malformed amount counts as zero, because an exception would hide the refusal by
+    /// <see cref="ValueRules"/>, which keeps all objects from being created.
+    /// </summary>
+    public static Input<Quantity> AsQuantity(this Input<string> amount) =>
+        amount.Apply(text => Quantity.TryParse(text, out var quantity) ? quantity : Quantity.Parse("0"));
+
     /// <summary>The quantity for Kubernetes. The same amount always gives the same string.</summary>
     public static Input<string>? Text(Input<Quantity>? quantity)
     {

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// A Kubernetes quantity: bytes (<c>512Mi</c>, <c>1Gi</c>, <c>2G</c>) or cores (<c>250m</c>, <c>1.5</c>). See
 /// resource.Quantity in the Kubernetes API reference.
 /// </summary>
-public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
+internal sealed class Quantity
 {
     private const decimal Kibi = 1024m;
     private const decimal Milli = 1e-3m;
@@ -48,14 +48,8 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
     /// <value>Bytes.</value>
     public long Bytes => (long)Math.Ceiling(Value);
 
-    /// <summary>A quantity of <paramref name="count"/> MiB.</summary>
-    public static Quantity Mebibytes(int count) => Parse(count.ToString(CultureInfo.InvariantCulture) + "Mi");
-
-    /// <summary>A quantity of <paramref name="count"/> GiB.</summary>
-    public static Quantity Gibibytes(int count) => Parse(count.ToString(CultureInfo.InvariantCulture) + "Gi");
-
-    /// <summary>A quantity of <paramref name="count"/> thousandths of a core.</summary>
-    public static Quantity Millicores(int count) => Parse(count.ToString(CultureInfo.InvariantCulture) + "m");
+    /// <summary>The amount in bytes; null if the text isn't a quantity.</summary>
+    public static long? BytesOf(string? text) => TryParse(text, out var quantity) ? quantity.Bytes : null;
 
     /// <summary>Parses a quantity such as <c>512Mi</c> or <c>250m</c>.</summary>
     /// <exception cref="FormatException">The text isn't a Kubernetes quantity.</exception>
@@ -93,18 +87,6 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         return false;
     }
 
-    /// <inheritdoc/>
-    public bool Equals(Quantity? other) => other is not null && other.Value == Value;
-
-    /// <inheritdoc/>
-    public override bool Equals(object? obj) => Equals(obj as Quantity);
-
-    /// <inheritdoc/>
-    public override int GetHashCode() => Value.GetHashCode();
-
-    /// <inheritdoc/>
-    public int CompareTo(Quantity? other) => other is null ? 1 : Value.CompareTo(other.Value);
-
     /// <summary>The quantity as it was written, which is the notation of Kubernetes.</summary>
     public override string ToString() => _text;
 
@@ -113,7 +95,7 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
     /// only some notations of an amount as equal (1Gi and 1024Mi, but not 1073741824). With one notation for each
     /// amount, they and RedisInfra always agree on whether something has changed.
     /// </summary>
-    internal string ToCanonicalString()
+    public string ToCanonicalString()
     {
         // The API server rounds up to thousandths, too.
         var amount = Math.Ceiling(Value / Milli) * Milli;
@@ -145,3 +127,7 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         return true;
     }
 }
+
+/// <summary>Marks an argument whose string is a <see cref="Quantity"/>. A stack file may write a number.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class AmountAttribute : Attribute;

@@ -28,10 +28,4 @@ internal static class ServerDefaults
     public static readonly TimeSpan MaxAffinity = TimeSpan.FromDays(1);
 
     public static readonly TimeSpan OneSecond = TimeSpan.FromSeconds(1);
-
-    public static readonly string[] MaxMemoryPolicies =
-    [
-        "noeviction", "allkeys-lru", "allkeys-lfu", "allkeys-random",
-        "volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl",
-    ];
 }

@@ -9,6 +9,8 @@ namespace RedisInfra.Components;
 /// <summary>The rules for arguments that several components have.</summary>
 internal static class ValueRules
 {
+    private const long Mebibyte = 1 << 20;
+
     /// <param name="name">The name of the component.</param>
     /// <param name="workload">The longest name among its workloads.</param>
     /// <param name="violations">Receives the findings.</param>
@@ -41,9 +43,9 @@ internal static class ValueRules
             $"Shorten the name by {Amounts.Count(name.Length - maxLength, "character")}.");
     }
 
-    public static void AllowDataLoss(string field, string? value, Violations violations)
+    public static void AllowDataLoss(string field, IEnumerable<string> words, Violations violations)
     {
-        foreach (var word in Consent.Invalid(value ?? ""))
+        foreach (var word in Consent.Invalid(words))
         {
             violations.AddMalformed(
                 field, word, $"the code of a change or \"{Consent.Always}\"",
@@ -99,22 +101,39 @@ internal static class ValueRules
         return tag.Length == 2 && tag[0].Length > 0 && tag[1].Length > 0 && tag[1] != "latest";
     }
 
-    /// <param name="field">The name of the argument.</param>
-    /// <param name="who">The process that needs the memory, for the message.</param>
-    /// <param name="minMebibytes">The minimum.</param>
-    /// <param name="memory">The declared memory.</param>
-    /// <param name="violations">Receives the findings.</param>
-    public static void Memory(
-        string field, string who, int minMebibytes, Input<Quantity>? memory, Violations violations) =>
-        violations.Check(memory, value =>
+    /// <summary>Checks the amounts of a container. <paramref name="who"/> names its process in messages.</summary>
+    public static void Resources(
+        string field, string who, int minMebibytes, RedisResourcesArgs resources, Violations violations)
+    {
+        Size($"{field}.Memory", who, minMebibytes, resources.Memory, violations);
+        violations.Check(resources.Cpu, cpu => Cores($"{field}.Cpu", cpu, violations));
+        violations.Check(resources.CpuLimit, cpu => Cores($"{field}.CpuLimit", cpu, violations));
+    }
+
+    /// <summary>Checks an amount of memory or disk space. <paramref name="who"/> names what needs it.</summary>
+    public static void Size(string field, string who, int minMebibytes, Input<string>? size, Violations violations) =>
+        violations.Check(size, value =>
         {
-            if (value.CompareTo(Quantity.Mebibytes(minMebibytes)) < 0)
+            if (Quantity.BytesOf(value) is not { } bytes)
+            {
+                violations.AddMalformed(field, value, "a size", "Write it like 512Mi or 2Gi.");
+            }
+            else if (bytes < minMebibytes * Mebibyte)
             {
                 violations.Add(
                     ArgumentErrors.InvalidValue, field, $"The amount {value} is too small for {who}.",
                     remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
             }
         });
+
+    /// <summary>Kubernetes would accept 2Gi or 500M as a number of cores, and never find a node for the pod.</summary>
+    private static void Cores(string field, string value, Violations violations)
+    {
+        var isPositive = Quantity.TryParse(value, out var cores) && cores.Value > 0;
+        var hasOtherUnit = value is [.., not 'm' and var last] && char.IsLetter(last);
+        if (!isPositive || hasOtherUnit)
+            violations.AddMalformed(field, value, "a positive number of cores", "Write it like 250m or 1.5.");
+    }
 
     private static bool IsLabelText(string text) =>
         text.Length is > 0 and <= Naming.MaxLabelLength

@@ -78,7 +78,7 @@ public sealed class RedisStandalone : RedisComponent
     {
         var monitored = new MonitoredServers(
             Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Spec.Persistence.IsNone);
-        string[] pvcs = scope.Spec.Storage is RedisStorage.Claims ? [scope.Spec.PvcName] : [];
+        string[] pvcs = scope.Spec.Storage is DataStorage.Claims ? [scope.Spec.PvcName] : [];
         MonitoringWatch.DeclareForServers(scope, monitored, RedisExporter.Route(scope, scope.Host), pvcs, server);
     }
 

@@ -17,17 +17,17 @@ internal static class RedisStandalonePreflight
         preflight.AddImage("Image", args.Image);
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddStorage("", args.Storage);
-        preflight.Nfs.AddStorage("", args.Storage, [scope.Spec.Folder], args.Resources);
+        preflight.Nfs.AddStorage("", args.Storage, [scope.Spec.Folder], args.EffectiveResources);
         preflight.AddGroup(new(GroupKind.SingleServers, scope.Name, Shards: 1, Copies: 1));
 
         // Each kind of workload uses its own folder on the volume.
         var workload = args.Workload == RedisStandaloneWorkload.StatefulSet ? Kinds.StatefulSet : Kinds.Deployment;
-        if (args.Storage is not RedisStorage.Ephemeral)
+        if (args.Storage is not DataStorage.Ephemeral)
             preflight.Needs.Immutable.Add(ImmutableKeys.Workload, workload);
         if (args.Workload == RedisStandaloneWorkload.StatefulSet)
             preflight.AddStatefulSet(scope.Name, pods: 1);
         preflight.AddCertificate(args.Tls, scope.Spec.ServiceName);
-        if (args.Storage is RedisStorage.Nfs)
+        if (args.Storage is DataStorage.Nfs)
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);
         RestoreRules.AddNeeds(preflight, "", args.Restore);

@@ -17,8 +17,9 @@ internal sealed class RedisStandaloneScope(
     /// name. With a certificate from the user's Secret, this is the full name, because the preflight only checks that
     /// name. All other certificates also have the name without the domain, which works in every Kubernetes cluster.
     /// </summary>
-    public Output<string> Host =>
-        Args.Tls?.Secret is null ? Output.Format($"{Spec.ServiceName}.{Namespace}.svc") : DomainOf(Spec.ServiceName);
+    public Output<string> Host => Args.Tls?.SecretName is null
+        ? Output.Format($"{Spec.ServiceName}.{Namespace}.svc")
+        : DomainOf(Spec.ServiceName);
 
     public TakeoverDestination TakeoverDestination =>
         new(BackupTopology.Standalone, Args, Shards: 1, ReplicasPerShard: 0)

@@ -2,7 +2,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The validated plain arguments, and the names of the objects.</summary>
 internal sealed record RedisStandaloneSpec(
-    string Name, RedisStandaloneWorkload Workload, RedisStorage Storage, RedisPersistence Persistence)
+    string Name, RedisStandaloneWorkload Workload, DataStorage Storage, RedisPersistence Persistence)
 {
     public string ServiceName => Name;
 

@@ -19,7 +19,7 @@ internal static class RedisStandaloneValidation
         ServerRules.Check(args, name, s_managed, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Workload == RedisStandaloneWorkload.Deployment
-            && args.Storage is RedisStorage.Nfs { ExportPerMember: true })
+            && args.Storage is DataStorage.Nfs { ExportPerMember: true })
         {
             violations.AddConflict(
                 "Storage.ExportPerMember", "`Workload` is `Deployment`",
@@ -27,14 +27,14 @@ internal static class RedisStandaloneValidation
                 "Set `Workload` to `StatefulSet`, or `Storage.ExportPerMember` to false.");
         }
 
-        var keepsData = args.Storage is not RedisStorage.Ephemeral && !args.Persistence.IsNone;
-        var mayLoseData = Consent.Words(args.AllowDataLoss ?? "").Contains(Consent.Always);
+        var keepsData = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone;
+        var mayLoseData = args.AllowDataLoss.Contains(Consent.Always);
         if (args.Workload == RedisStandaloneWorkload.Deployment && !keepsData && !mayLoseData)
         {
             violations.Add(
                 ArgumentErrors.Conflict, "Workload", "A Deployment needs persistence on PVCs or NFS.",
                 "Kubernetes restarts its pod at any change of the template, and that would lose all keys.",
-                "Set `Workload` to `StatefulSet`, or `AllowDataLoss` to \"always\" for a cache.");
+                "Set `Workload` to `StatefulSet`, or add \"always\" to `AllowDataLoss` for a cache.");
         }
 
         return violations;
@@ -44,14 +44,14 @@ internal static class RedisStandaloneValidation
     public static Violations Warn(RedisStandaloneSpec spec)
     {
         var violations = new Violations(Where(spec.Name));
-        if (spec.Storage is RedisStorage.Ephemeral && !spec.Persistence.IsNone)
+        if (spec.Storage is DataStorage.Ephemeral && !spec.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The server saves its data to ephemeral storage.",
                 "The data is lost with the pod.", "Use PVCs or NFS, or turn persistence off for a cache.");
         }
 
-        if (spec.Storage is not RedisStorage.Ephemeral && spec.Persistence.IsNone)
+        if (spec.Storage is not DataStorage.Ephemeral && spec.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Persistence",

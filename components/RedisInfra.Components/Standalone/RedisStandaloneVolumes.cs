@@ -16,15 +16,15 @@ internal static class RedisStandaloneVolumes
         var labels = Labels.Create(scope.Name, "volume");
         return scope.Spec.Storage switch
         {
-            RedisStorage.Nfs nfs => NfsExport.Create(
+            DataStorage.Nfs nfs => NfsExport.Create(
                 scope, nfs, NfsPair.Shared("", scope.Spec.PvcName, labels) with { Member = scope.Spec.Folder }),
-            RedisStorage.Claims storage => [DeclarePvc(scope, storage, labels)],
+            DataStorage.Claims storage => [DeclarePvc(scope, storage, labels)],
             _ => [],
         };
     }
 
     public static VolumeArgs PodVolume(RedisStandaloneScope scope) =>
-        scope.Spec.Storage is RedisStorage.Ephemeral ephemeral
+        scope.Spec.Storage is DataStorage.Ephemeral ephemeral
             ? VolumeBuilder.Folder(VolumeBuilder.DataVolume, ephemeral)
             : VolumeBuilder.FromPvc(VolumeBuilder.DataVolume, scope.Spec.PvcName);
 
@@ -32,13 +32,13 @@ internal static class RedisStandaloneVolumes
     public static VolumeMountArgs Mount(RedisStandaloneScope scope)
     {
         var mount = new VolumeMountArgs { Name = VolumeBuilder.DataVolume, MountPath = "/data" };
-        if (scope.Spec.Storage is not (RedisStorage.Ephemeral or RedisStorage.Nfs { ExportPerMember: true }))
+        if (scope.Spec.Storage is not (DataStorage.Ephemeral or DataStorage.Nfs { ExportPerMember: true }))
             mount.SubPath = scope.Spec.Folder;
         return mount;
     }
 
     private static Volumes DeclarePvc(
-        RedisStandaloneScope scope, RedisStorage.Claims storage, Dictionary<string, string> labels)
+        RedisStandaloneScope scope, DataStorage.Claims storage, Dictionary<string, string> labels)
     {
         var spec = GrowingVolumes.ToDeclaredPvc(scope.Spec.PvcName, storage)
             .Apply(pvc => new VolumesSpec(scope.Name, Pods: [], [pvc]) { Labels = labels });

@@ -30,7 +30,7 @@ internal static class RedisStandaloneWorkloads
         {
             Kind = $"{spec.Workload}",
             Volumes = [new(spec.Storage, PvcLabels: []) { SharedPvc = spec.PvcName }],
-            Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
+            Persists = spec.Storage is not DataStorage.Ephemeral && !spec.Persistence.IsNone,
         };
         scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
@@ -76,9 +76,14 @@ internal static class RedisStandaloneWorkloads
         // folder.
         var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
         var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
-        var pod = new AgentPod(scope, args.Resources) { Guard = guard, HasMemoryGuard = ServerConfig.IsGuarded(args) };
+        var pod = new AgentPod(scope, args.EffectiveResources)
+        {
+            Guard = guard,
+            HasMemoryGuard = ServerConfig.IsGuarded(args),
+        };
         var data = new DataMount(args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder);
-        var spec = pod.RedisSpec(args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args, data);
+        var placement = new Placement(args.Pod, scope.Spec.Selector, args.Placement) { TopologyKey = null };
+        var spec = pod.RedisSpec(args.GraceSeconds, placement, config, args, data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
         return PodBuilder.Template(args, scope.Spec.PodLabels, config.Annotations(), spec);

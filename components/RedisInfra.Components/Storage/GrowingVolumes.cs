@@ -20,10 +20,10 @@ internal static class GrowingVolumes
     public static void GrowBefore(
         this CustomResourceOptions options, ComponentScope scope, string role, string workload,
         IEnumerable<string> pods, Resource drain,
-        params IEnumerable<(string Name, RedisStorage Storage)> templates)
+        params IEnumerable<(string Name, DataStorage Storage)> templates)
     {
-        var pvcs = templates.Where(template => template.Storage is RedisStorage.Claims)
-            .Select(template => ToDeclaredPvc(template.Name, (RedisStorage.Claims)template.Storage)).ToList();
+        var pvcs = templates.Where(template => template.Storage is DataStorage.Claims)
+            .Select(template => ToDeclaredPvc(template.Name, (DataStorage.Claims)template.Storage)).ToList();
         if (pvcs.Count == 0)
             return;
         var spec = Output.All(pvcs).Apply(declared => new VolumesSpec(workload, [.. pods], declared));
@@ -36,7 +36,7 @@ internal static class GrowingVolumes
         options.DependsOn.Add(new Volumes(scope.ChildName($"{role}-volumes"), args, volumeOptions));
     }
 
-    public static Output<DeclaredPvc> ToDeclaredPvc(string name, RedisStorage.Claims storage) => Output
-        .Tuple(Inputs.Text(storage.Size)!.ToOutput(), Inputs.OrNull(storage.StorageClass?.ToOutput()))
+    public static Output<DeclaredPvc> ToDeclaredPvc(string name, DataStorage.Claims storage) => Output
+        .Tuple(Inputs.Text(storage.Size.AsQuantity())!.ToOutput(), Inputs.OrNull(storage.StorageClass?.ToOutput()))
         .Apply(values => new DeclaredPvc(name, values.Item1, values.Item2));
 }

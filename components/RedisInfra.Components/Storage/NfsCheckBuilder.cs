@@ -12,7 +12,7 @@ namespace RedisInfra.Components;
 internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
 {
     private readonly List<Output<DeclaredExport>> _exports = [];
-    private RedisResourcesArgs? _resources;
+    private ContainerResources? _resources;
 
     /// <summary>
     /// Whether the check is also declared without exports. A component whose exports can be removed needs that,
@@ -30,10 +30,10 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     /// </param>
     /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
     public void AddStorage(
-        string prefix, RedisStorage storage, IEnumerable<string> folders, RedisResourcesArgs resources,
+        string prefix, DataStorage storage, IEnumerable<string> folders, ContainerResources resources,
         (string Name, IEnumerable<string> Groups)? pool = null, string key = ImmutableKeys.Storage)
     {
-        if (storage is not RedisStorage.Nfs nfs)
+        if (storage is not DataStorage.Nfs nfs)
             return;
 
         Add($"{prefix}Storage", nfs, folders);
@@ -48,7 +48,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     public void AddBackups(RedisBackupTarget target)
     {
         if (target is RedisBackupTarget.Nfs nfs)
-            Add("Backups.To", new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path }, folders: []);
+            Add("Backups.To", new DataStorage.Nfs { Server = nfs.Server, Path = nfs.Path }, folders: []);
     }
 
     /// <summary>Declares the check; null if the component needs none.</summary>
@@ -64,9 +64,9 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
         return new NfsCheck(scope.ChildName(PodLayout.NfsCheckCommand), args, scope.Child(preflight));
     }
 
-    private void Add(string argument, RedisStorage.Nfs nfs, IEnumerable<string> folders)
+    private void Add(string argument, DataStorage.Nfs nfs, IEnumerable<string> folders)
     {
-        var size = Inputs.Text(nfs.Size)!.ToOutput();
+        var size = Inputs.Text(nfs.Size.AsQuantity())!.ToOutput();
         var values = Output.Tuple(nfs.Server.ToOutput(), nfs.Path.ToOutput(), size, nfs.MountOptions.ToOutput());
         _exports.Add(values.Apply(known => new DeclaredExport(argument, known.Item1, known.Item2, known.Item3)
         {
@@ -83,7 +83,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
         var pod = scope.Args.Pod;
         // The component's own ServiceAccount doesn't exist yet.
         var spec = PodBuilder.Spec(pod.ServiceAccount ?? "default", graceSeconds: 0, scope.Args);
-        var agent = new AgentPod(scope, _resources ?? scope.Args.Agent.Resources);
+        var agent = new AgentPod(scope, _resources ?? scope.Args.Agent.EffectiveResources);
         spec.Containers.Add(agent.Container(PodLayout.NfsCheckCommand, [], PodLayout.NfsCheckCommand));
         var program = new SecretVolumeSourceArgs { SecretName = name, DefaultMode = PodBuilder.ReadableByAll };
         spec.Volumes.Add(new VolumeArgs { Name = PodLayout.Agent, Secret = program });

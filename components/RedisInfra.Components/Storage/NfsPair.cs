@@ -1,3 +1,5 @@
+using Pulumi;
+
 namespace RedisInfra.Components;
 
 /// <summary>The names of a static volume and of its PVC.</summary>
@@ -9,10 +11,10 @@ namespace RedisInfra.Components;
 /// <param name="PvcLabels">The labels of the PVC.</param>
 /// <param name="Member">The pod that uses them; null if all members share them.</param>
 internal sealed record NfsPair(
-    string VolumeRole, string PvcRole, string Volume, string Pvc, Dictionary<string, string> VolumeLabels,
+    string VolumeRole, string PvcRole, Input<string> Volume, Input<string> Pvc, Dictionary<string, string> VolumeLabels,
     Dictionary<string, string> PvcLabels, string? Member)
 {
     /// <summary>One volume and PVC for all members.</summary>
-    public static NfsPair Shared(string rolePrefix, string pvc, Dictionary<string, string> labels) =>
+    public static NfsPair Shared(string rolePrefix, Input<string> pvc, Dictionary<string, string> labels) =>
         new($"{rolePrefix}volume", $"{rolePrefix}claim", pvc, pvc, labels, labels, null);
 }

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// <summary>A volume of each server of a StatefulSet: a PVC, an NFS export or a folder of the pod.</summary>
 /// <param name="Storage">The declared storage.</param>
 /// <param name="PvcLabels">The labels of the servers' PVCs.</param>
-internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> PvcLabels)
+internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, string> PvcLabels)
 {
     /// <summary>The name of the volume and of the PVC template. The volume is mounted at /NAME.</summary>
     public string Name { get; init; } = VolumeBuilder.DataVolume;
@@ -30,17 +30,17 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     /// </summary>
     public PersistentVolumeClaimArgs? PvcTemplate => Storage switch
     {
-        RedisStorage.Claims pvcs =>
+        DataStorage.Claims pvcs =>
             VolumeBuilder.PvcTemplate(Name, PvcLabels, "ReadWriteOnce", pvcs.Size, pvcs.StorageClass),
-        RedisStorage.Nfs when SharedPvc is null => NfsExport.PvcTemplate(Name, PvcLabels),
+        DataStorage.Nfs when SharedPvc is null => NfsExport.PvcTemplate(Name, PvcLabels),
         _ => null,
     };
 
     /// <summary>The volume of the pod; null if it comes from the PVC template.</summary>
     public VolumeArgs? PodVolume => Storage switch
     {
-        RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
-        RedisStorage.Nfs when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
+        DataStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
+        DataStorage.Nfs when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
         _ => null,
     };
 
@@ -50,7 +50,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         get
         {
             var mount = new VolumeMountArgs { Name = Name, MountPath = $"/{Name}" };
-            if (Storage is RedisStorage.Nfs { ExportPerMember: false })
+            if (Storage is DataStorage.Nfs { ExportPerMember: false })
                 mount.SubPathExpr = Folder;
             return mount;
         }
@@ -60,10 +60,11 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public Output<DataVolume> Describe()
     {
         var volume = new DataVolume(Name);
-        if (Storage is not RedisStorage.Ephemeral ephemeral)
-            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedPvc });
+        if (Storage is not DataStorage.Ephemeral ephemeral)
+            return Output.Create(volume with { IsOnNfs = Storage is DataStorage.Nfs, SharedClaim = SharedPvc });
         var folder = volume with { IsEphemeral = true };
-        return ephemeral.SizeLimit?.Apply(limit => folder with { SizeLimit = limit.Bytes }) ?? Output.Create(folder);
+        return ephemeral.SizeLimit?.AsQuantity().Apply(limit => folder with { SizeLimit = limit.Bytes })
+            ?? Output.Create(folder);
     }
 
     /// <summary>Declares the NFS volumes with their PVCs: one for all servers, or one for each server.</summary>
@@ -74,7 +75,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public IReadOnlyList<Resource> Exports(
         ComponentScope scope, Dictionary<string, string> volumeLabels, string workload, IEnumerable<string> pods)
     {
-        if (Storage is not RedisStorage.Nfs nfs)
+        if (Storage is not DataStorage.Nfs nfs)
             return [];
         if (SharedPvc is { } pvc)
             return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels));

@@ -2,26 +2,19 @@ using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 
-/// <summary>The rules for <see cref="RedisStorage"/>.</summary>
+/// <summary>The rules for <see cref="DataStorage"/>.</summary>
 internal static class StorageRules
 {
+    public const int MinMebibytes = 16;
+
     /// <param name="prefix">The text before "Storage" in the argument's name.</param>
     /// <param name="storage">The storage.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(string prefix, RedisStorage storage, Violations violations)
+    public static void Check(string prefix, DataStorage storage, Violations violations)
     {
-        violations.Check(VolumeBuilder.SizeOf(storage), size =>
-        {
-            if (size.CompareTo(Quantity.Mebibytes(16)) < 0)
-            {
-                violations.Add(
-                    ArgumentErrors.InvalidValue, $"{prefix}Storage.Size", $"The size {size} is too small.",
-                    remedy: "Use 16Mi or more, for example 8Gi.");
-            }
-        });
-        ChoicesAttribute.Check<RedisStorage.Claims>(
-            $"{prefix}Storage.RetentionPolicy", (storage as RedisStorage.Claims)?.RetentionPolicy, violations);
-        if (storage is not RedisStorage.Nfs nfs)
+        var size = storage is DataStorage.Ephemeral ? "SizeLimit" : "Size";
+        ValueRules.Size($"{prefix}Storage.{size}", "a volume", MinMebibytes, VolumeBuilder.SizeOf(storage), violations);
+        if (storage is not DataStorage.Nfs nfs)
             return;
         violations.Check(nfs.Server, server => CheckServer(prefix, server, violations));
         violations.Check(nfs.Path, path => CheckPath(prefix, path, violations));

@@ -12,7 +12,7 @@ internal static class VolumeBuilder
 
     /// <summary>A PVC template of a StatefulSet.</summary>
     public static PersistentVolumeClaimArgs PvcTemplate(
-        string name, IEnumerable<KeyValuePair<string, string>> labels, string accessMode, Input<Quantity> size,
+        string name, IEnumerable<KeyValuePair<string, string>> labels, string accessMode, Input<string> size,
         Input<string>? storageClass) => new()
         {
             Metadata = new ObjectMetaArgs { Name = name, Labels = Inputs.Map(labels) },
@@ -20,12 +20,13 @@ internal static class VolumeBuilder
         };
 
     public static PersistentVolumeClaimSpecArgs PvcSpec(
-        string accessMode, Input<Quantity> size, Input<string>? storageClass)
+        string accessMode, Input<string> size, Input<string>? storageClass)
     {
         var spec = new PersistentVolumeClaimSpecArgs
         {
             AccessModes = { accessMode },
-            Resources = new VolumeResourceRequirementsArgs { Requests = { ["storage"] = Inputs.Text(size)! } },
+            Resources =
+                new VolumeResourceRequirementsArgs { Requests = { ["storage"] = Inputs.Text(size.AsQuantity())! } },
         };
         if (storageClass is not null)
             spec.StorageClassName = storageClass;
@@ -33,10 +34,10 @@ internal static class VolumeBuilder
     }
 
     /// <summary>A volume in a folder of the pod.</summary>
-    public static VolumeArgs Folder(string name, RedisStorage.Ephemeral ephemeral)
+    public static VolumeArgs Folder(string name, DataStorage.Ephemeral ephemeral)
     {
         var folder = new EmptyDirVolumeSourceArgs();
-        if (Inputs.Text(ephemeral.SizeLimit) is { } limit)
+        if (Inputs.Text(ephemeral.SizeLimit?.AsQuantity()) is { } limit)
             folder.SizeLimit = limit;
         return new VolumeArgs { Name = name, EmptyDir = folder };
     }
@@ -58,15 +59,15 @@ internal static class VolumeBuilder
     /// <param name="second">The storage of the members' second volumes, or null without such volumes.</param>
     /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
-        ComponentScope scope, Dictionary<string, string> pvcLabels, RedisStorage storage,
-        RedisStorage? second = null, Output<string>? caSecret = null)
+        ComponentScope scope, Dictionary<string, string> pvcLabels, DataStorage storage,
+        DataStorage? second = null, Output<string>? caSecret = null)
     {
         var target = scope.Kubernetes;
         if (caSecret is not null)
             target.CaSecret = caSecret;
-        if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } pvcs)
+        if ((storage as DataStorage.Claims ?? second as DataStorage.Claims) is { } pvcs)
         {
-            target.PvcPolicy = pvcs.RetentionPolicy == "Delete" ? "delete" : "retain";
+            target.PvcPolicy = pvcs.RetentionPolicy == RedisRetentionPolicy.Delete ? "delete" : "retain";
             target.PvcSelector = Labels.PvcSelector(pvcLabels);
         }
 
@@ -74,11 +75,11 @@ internal static class VolumeBuilder
     }
 
     /// <summary>The declared size; null if none is declared.</summary>
-    public static Input<Quantity>? SizeOf(RedisStorage storage) => storage switch
+    public static Input<string>? SizeOf(DataStorage storage) => storage switch
     {
-        RedisStorage.Claims pvcs => pvcs.Size,
-        RedisStorage.Nfs nfs => nfs.Size,
-        RedisStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
+        DataStorage.Claims pvcs => pvcs.Size,
+        DataStorage.Nfs nfs => nfs.Size,
+        DataStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
         _ => throw new InvalidOperationException($"bug in RedisInfra: storage {storage.GetType().Name} is not handled"),
     };
 }

@@ -30,7 +30,7 @@ internal sealed class TakeoverSteps
     public static TakeoverSteps DeclareCheck(RedisScope scope, TakeoverDestination destination)
     {
         var steps = new TakeoverSteps(scope, destination);
-        if (scope.Args.TakeOver is { } source)
+        if (scope.Args.Takeover is { } source)
         {
             var args = steps.ImportArgs(source);
             scope.LaterChildrenWaitFor(
@@ -67,13 +67,13 @@ internal sealed class TakeoverSteps
     /// <returns>The last resources of the component, including the takeover and the aliases.</returns>
     public Resource[] DeclareImportAndAliases(params Resource[] lastSteps)
     {
-        if (_scope.Args.TakeOver is { } source)
+        if (_scope.Args.Takeover is { } source)
             lastSteps = [new DataImport(_scope.ChildName("takeover"), ImportArgs(source), _scope.ChildAfterAll())];
         if (_scope.Aliases.Count == 0)
             return lastSteps;
 
         // A rehearsal switches nothing, and an alias in another namespace is only a DNS name without endpoints.
-        var isRehearsal = _scope.Args.TakeOver is { Rehearse: true };
+        var isRehearsal = _scope.Args.Takeover is { Rehearse: true };
         foreach (var alias in _scope.Aliases.Where(alias => !isRehearsal && !alias.Contains('/')))
             _scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
 
@@ -82,7 +82,7 @@ internal sealed class TakeoverSteps
         return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(lastSteps))];
     }
 
-    private DataImport.Args ImportArgs(RedisTakeOverArgs source)
+    private DataImport.Args ImportArgs(RedisTakeoverArgs source)
     {
         var component = _scope.Args;
         var spec = Output.Tuple(Request(source), Routes()).Apply(parts => new TakeoverSpec(parts.Item1, parts.Item2));
@@ -103,37 +103,44 @@ internal sealed class TakeoverSteps
             return new AliasRoutes(
                 _scope.Aliases, ns, clusterDomain, _destination.WriteRoute, _destination.SentinelRoute)
             {
-                IsRehearsal = _scope.Args.TakeOver is { Rehearse: true },
+                IsRehearsal = _scope.Args.Takeover is { Rehearse: true },
             };
         });
 
-    private Output<TakeoverRequest> Request(RedisTakeOverArgs source) => Output
-        .Tuple(_scope.Namespace, Target())
-        .Apply(values => new TakeoverRequest(source.Namespace ?? values.Item1)
+    private Output<TakeoverRequest> Request(RedisTakeoverArgs source) => Output
+        .Tuple(
+            source.Namespace?.ToOutput() ?? _scope.Namespace, Inputs.OrNull(source.Service?.ToOutput()),
+            source.Nodes.ToOutput(), Inputs.OrNull(source.User?.ToOutput()),
+            Inputs.OrNull(source.TlsSecretName?.ToOutput()), Target())
+        .Apply(values =>
         {
-            Service = source.Service,
-            Nodes = source.Nodes,
-            NutcrackerFile = source.NutcrackerFile,
-            Deployment = source.Deployment,
-            Pool = source.Pool,
-            MasterName = source.MasterName,
-            User = source.User,
-            Tls = source.Tls,
-            TlsSecret = source.TlsSecret,
-            Rehearse = source.Rehearse,
-            WritersStopped = source.WritersStopped,
-            AllowClientChanges = source.AllowClientChanges,
-            AllowDataLoss = _scope.AllowDataLoss ?? "",
-            MaxPause = source.MaxPause,
-            Target = values.Item2,
+            var (ns, service, nodes, user, tlsSecret, target) = values;
+            return new TakeoverRequest(ns)
+            {
+                Service = service,
+                Nodes = nodes,
+                NutcrackerFile = source.NutcrackerFile,
+                Deployment = source.Deployment,
+                Pool = source.Pool,
+                MasterName = source.MasterName,
+                User = user,
+                Tls = source.Tls,
+                TlsSecret = tlsSecret,
+                Rehearse = source.Rehearse,
+                WritersStopped = source.WritersStopped,
+                AllowClientChanges = source.AllowClientChanges,
+                AllowDataLoss = _scope.AllowDataLoss ?? "",
+                MaxPause = source.MaxPause,
+                Target = target,
+            };
         });
 
     private Output<TakeoverTarget> Target()
     {
         var server = _destination.Server;
         var config = ServerConfig.ValuesOf(_scope.Namespace, server);
-        var target = Output.Tuple(config, server.MaxMemoryPolicy.ToOutput(), _scope.Args.Image.ToOutput())
-            .Apply(values => Target(config: values.Item1, policy: values.Item2, image: values.Item3));
+        var target = Output.Tuple(config, _scope.Args.Image.ToOutput())
+            .Apply(values => Target(config: values.Item1, image: values.Item2));
         var admission = new NetworkPolicies(_scope).DescribeClients(_destination.WriteServiceTypes);
         var permissions = _scope.Args is RedisServerArgs args
             ? ServerUsers.DescribePermissions(args)
@@ -142,7 +149,7 @@ internal sealed class TakeoverSteps
             .Apply(values => values.Item1 with { Admission = values.Item2, Permissions = values.Item3 });
     }
 
-    private TakeoverTarget Target(ServerConfigValues config, string policy, string image)
+    private TakeoverTarget Target(ServerConfigValues config, string image)
     {
         var args = _scope.Args;
         var version = ImageVersions.VersionOf(image);
@@ -157,11 +164,11 @@ internal sealed class TakeoverSteps
             ReplicasPerShard = _destination.ReplicasPerShard,
             Memory = config.Budget.Data * _destination.Shards,
             Databases = RestoreJob.DatabasesOf(_destination.Topology, config.RestartDirectives),
-            Policy = policy,
+            Policy = _destination.Server.MaxMemoryPolicy.Word(),
             Modules = [.. _destination.Server.Modules.Select(module => module.Name)],
             MayHaveOtherTypes = version is null || (!isValkey && version.Major >= 8),
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
-            HasOwnCa = args.Tls is { Secret: null, Issuer: null },
+            HasOwnCa = args.Tls is { SecretName: null, Issuer: null },
             MasterName = _destination.MasterName,
             Users = [.. users.Select(user => user.Name)],
             SentinelUsers = [.. _destination.SentinelUsers.Select(user => user.Name)],

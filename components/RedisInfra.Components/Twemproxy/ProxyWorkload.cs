@@ -15,7 +15,7 @@ internal static class ProxyWorkload
         var labels = Labels.ForTwemproxy(scope.Name);
         var selector = Labels.ProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
-        var pod = new AgentPod(scope, scope.Args.Proxy.Resources, ServerKind.Proxy)
+        var pod = new AgentPod(scope, scope.Args.Proxy.EffectiveResources, ServerKind.Proxy)
         {
             Env = [.. AgentVariables(scope)],
         };
@@ -49,10 +49,10 @@ internal static class ProxyWorkload
         {
             Name = "nutcracker",
             Image = scope.Args.Proxy.Image!,
-            ImagePullPolicy = scope.Args.ImagePullPolicy,
+            ImagePullPolicy = $"{scope.Args.ImagePullPolicy}",
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Env = { Variable("HOSTALIASES", PodLayout.Masters) },
-            Resources = ContainerBuilder.Resources(scope.Args.Proxy.Resources),
+            Resources = ContainerBuilder.Resources(scope.Args.Proxy.EffectiveResources),
             VolumeMounts = PodBuilder.Mounts(),
             SecurityContext = ContainerBuilder.Restricted(),
             Lifecycle = new LifecycleArgs

@@ -82,16 +82,14 @@ internal static class ReplicatedShards
             to.Labels = labels;
         to.Agent = from.Agent;
         to.Pod = from.Pod;
-        to.Spread = from.Spread;
-        to.TopologyKey = from.TopologyKey;
-        to.FaultTolerance = from.FaultTolerance;
+        to.Placement = from.Placement;
         to.ClusterDomain = from.ClusterDomain;
         to.Monitoring = from.Monitoring;
         to.NetworkPolicy = from.NetworkPolicy;
         to.MetricsClients = from.MetricsClients;
     }
 
-    private static void CopyServerArgs(TwemproxyRingArgs from, RedisSentinelArgs to)
+    private static void CopyServerArgs(TwemproxyServerPoolArgs from, RedisSentinelArgs to)
     {
         to.Resources = from.Resources;
         to.Config = from.Config;
@@ -119,7 +117,7 @@ internal static class ReplicatedShards
     /// <summary>The arguments that decide which objects a shard has.</summary>
     private static RedisSentinelArgs Shape(RingLayout ring) => new()
     {
-        ReplicasPerShard = ring.Spec.Replicas,
+        Replicas = ring.Spec.Replicas,
         Sentinels = Sentinels,
         Proxy = null,
         Storage = ring.Spec.Storage,

@@ -18,7 +18,7 @@ internal static class RingActions
         var pool = scope.ArgsOf(ring);
         var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
         args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
-        if (pool.AllowDataLoss is { } consent)
+        if (Inputs.Joined(pool.AllowDataLoss) is { } consent)
             args.AllowDataLoss = consent;
         return args;
     }

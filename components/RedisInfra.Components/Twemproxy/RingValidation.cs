@@ -23,7 +23,7 @@ internal static class RingValidation
     /// <summary>Whether the text is a valid hash tag: two printable characters without a space.</summary>
     public static bool IsHashTag(string tag) => tag.Length == 2 && tag.All(c => c is > ' ' and <= '~');
 
-    public static void Check(TwemproxyRingArgs pool, Input<string> image, Violations violations)
+    public static void Check(TwemproxyServerPoolArgs pool, Input<string> image, Violations violations)
     {
         var prefix = Prefix(pool.Name);
         if (!IsPoolName(pool.Name))
@@ -51,7 +51,7 @@ internal static class RingValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static void Warn(TwemproxyRingArgs pool, Violations violations)
+    public static void Warn(TwemproxyServerPoolArgs pool, Violations violations)
     {
         var prefix = Prefix(pool.Name);
         var keepsData = RingSpec.From(pool).KeepsData;
@@ -64,19 +64,10 @@ internal static class RingValidation
 
         if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
             violations.Add(ArgumentErrors.PoorDistribution, $"{prefix}Hash");
-
-        var unsupported = pool.ClientCommands.Select(ProxyCommands.Normalize).Distinct()
-            .Where(command => !ProxyCommands.CanDo(command)).ToList();
-        if (unsupported.Count > 0)
-        {
-            violations.Add(
-                ArgumentErrors.UnsupportedCommands, $"{prefix}ClientCommands",
-                $"Clients use commands that twemproxy doesn't support: {string.Join(", ", unsupported)}.");
-        }
     }
 
     private static void CheckWeights(
-        string prefix, TwemproxyRingArgs pool, Violations violations)
+        string prefix, TwemproxyServerPoolArgs pool, Violations violations)
     {
         foreach (var (shard, weight) in pool.Weights.OrderBy(pair => pair.Key))
         {
@@ -92,7 +83,7 @@ internal static class RingValidation
     }
 
     private static void CheckTimes(
-        string prefix, TwemproxyRingArgs pool, Violations violations)
+        string prefix, TwemproxyServerPoolArgs pool, Violations violations)
     {
         if (pool.Timeout is { } timeout)
         {

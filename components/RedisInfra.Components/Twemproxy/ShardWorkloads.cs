@@ -73,7 +73,7 @@ internal static class ShardWorkloads
         var labels = Labels.Create(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         var selector = Labels.Selector(scope.Name, pool: ring.Spec.Name);
         var data = scope.DataOf(ring);
-        var pod = new AgentPod(scope, scope.ArgsOf(ring).Resources)
+        var pod = new AgentPod(scope, scope.ArgsOf(ring).EffectiveResources)
         {
             Guard = new FolderGuard(ring.WorkloadName),
             HasMemoryGuard = ServerConfig.IsGuarded(scope.ArgsOf(ring)),

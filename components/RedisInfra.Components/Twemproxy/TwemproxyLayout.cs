@@ -14,7 +14,7 @@ internal sealed record RingLayout(RingSpec Spec, string WorkloadName, ImmutableA
     public bool HasReplicas => Spec.Replicas > 0;
 
     /// <summary>The PVC that all shards share; null if each shard has its own PVC, or no PVC.</summary>
-    public string? SharedPvc => Spec.Storage is RedisStorage.Nfs { ExportPerMember: false } && !HasReplicas
+    public string? SharedPvc => Spec.Storage is DataStorage.Nfs { ExportPerMember: false } && !HasReplicas
         ? $"{WorkloadName}-data"
         : null;
 }

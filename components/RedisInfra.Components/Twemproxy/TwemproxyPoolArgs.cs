@@ -4,9 +4,9 @@ namespace RedisInfra.Components;
 public sealed class TwemproxyPoolArgs : RedisComponentArgs
 {
     /// <summary>The pools of shards. All use the same proxies, each with its own port.</summary>
-    /// <value>1 or more, with different names and ports; one pool with 3 shards unless set.</value>
+    /// <value>1 or more, with different names and ports.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
-    public IReadOnlyList<TwemproxyRingArgs> Pools { get; set; } = [new()];
+    public List<TwemproxyServerPoolArgs> Pools { get; set; } = [];
 
     /// <summary>The settings of the proxies.</summary>
     /// <value>2 proxies unless set.</value>

@@ -26,7 +26,7 @@ internal static class TwemproxyPreflight
             AddRing(preflight, scope, ring);
 
         preflight.AddCertificate(args.Tls, scope.Layout.ServiceName);
-        if (args.Pools.Any(pool => pool.Storage is RedisStorage.Nfs))
+        if (args.Pools.Any(pool => pool.Storage is DataStorage.Nfs))
             preflight.AddNfsVolumes();
         BackupRules.AddNeeds(preflight, args.Backups);
         foreach (var pool in args.Pools)
@@ -65,7 +65,7 @@ internal static class TwemproxyPreflight
         var folders = ring.HasReplicas ? ring.Shards.SelectMany(shard => ReplicatedShards.Pods(ring, shard)) : shards;
         var groups = ring.HasReplicas ? shards : [ring.WorkloadName];
         nfs.AddStorage(
-            RingValidation.Prefix(ring.Spec.Name), ring.Spec.Storage, folders, scope.ArgsOf(ring).Resources,
+            RingValidation.Prefix(ring.Spec.Name), ring.Spec.Storage, folders, scope.ArgsOf(ring).EffectiveResources,
             (ring.WorkloadName, groups), ImmutableKeys.StorageOf(ring.Spec.Name));
     }
 }

@@ -23,11 +23,9 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
 
     /// <summary>Memory and CPU of each proxy.</summary>
     /// <value>256Mi and 500m unless set. Each client connection needs some buffers of <see cref="MbufBytes"/>.</value>
-    public RedisResourcesArgs Resources { get; set; } = new()
-    {
-        Memory = Quantity.Mebibytes(256),
-        Cpu = Quantity.Millicores(500),
-    };
+    public RedisResourcesArgs Resources { get; set; } = new();
+
+    internal ContainerResources EffectiveResources => Resources.OrDefaults("256Mi", "500m");
 
     /// <summary>
     /// The size of nutcracker's buffers (-m). Smaller buffers allow more clients with the same memory.

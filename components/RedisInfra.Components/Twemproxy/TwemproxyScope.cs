@@ -18,11 +18,11 @@ internal sealed class TwemproxyScope(
     {
         get
         {
-            var words = Args.Pools.Select(pool => Consent.Words(pool.AllowDataLoss ?? "")).ToList();
+            var words = Args.Pools.Select(pool => pool.AllowDataLoss).ToList();
             var isAlways = words.All(ofPool => ofPool.Contains(Consent.Always));
             var allowed = words.SelectMany(ofPool => ofPool).Distinct()
                 .Where(word => isAlways || word != Consent.Always);
-            return allowed.Any() ? string.Join(',', allowed) : null;
+            return Inputs.Joined([.. allowed]);
         }
     }
 
@@ -56,7 +56,7 @@ internal sealed class TwemproxyScope(
 
     /// <summary>The placement of proxies or of a pool's shards. Each of these groups is spread separately.</summary>
     public Placement PlacementOf(Dictionary<string, string> selector) =>
-        new(Args.Pod, selector, Spec.Spread, Args.TopologyKey);
+        new(Args.Pod, selector, Args.Placement);
 
     /// <summary>The volume of each shard of a ring.</summary>
     public ServerVolume DataOf(RingLayout ring) =>
@@ -67,5 +67,5 @@ internal sealed class TwemproxyScope(
         };
 
     /// <summary>The arguments of a ring.</summary>
-    public TwemproxyRingArgs ArgsOf(RingLayout ring) => Args.Pools.Single(pool => pool.Name == ring.Spec.Name);
+    public TwemproxyServerPoolArgs ArgsOf(RingLayout ring) => Args.Pools.Single(pool => pool.Name == ring.Spec.Name);
 }

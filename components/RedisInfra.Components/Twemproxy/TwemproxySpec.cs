@@ -15,7 +15,7 @@ internal sealed record RingSpec(
     TimeSpan? Timeout,
     TwemproxyEjection? Ejection,
     bool Preconnect,
-    RedisStorage Storage,
+    DataStorage Storage,
     RedisPersistence Persistence)
 {
     /// <summary>The port in the proxies' pods, to which the Service forwards <see cref="Port"/>.</summary>
@@ -24,9 +24,9 @@ internal sealed record RingSpec(
     public int Shards => Weights.Length;
 
     /// <summary>Whether a shard still has its keys after a restart.</summary>
-    public bool KeepsData => Storage is not RedisStorage.Ephemeral && !Persistence.IsNone;
+    public bool KeepsData => Storage is not DataStorage.Ephemeral && !Persistence.IsNone;
 
-    public static RingSpec From(TwemproxyRingArgs args) => new(
+    public static RingSpec From(TwemproxyServerPoolArgs args) => new(
         args.Name, args.Port, args.Hash, args.Distribution, args.HashTag,
         [.. Enumerable.Range(0, args.Shards).Select(shard => args.Weights.GetValueOrDefault(shard, 1))],
         args.ReplicasPerShard,
@@ -35,9 +35,9 @@ internal sealed record RingSpec(
 
 /// <summary>The validated plain arguments of a <see cref="TwemproxyPool"/>.</summary>
 internal sealed record TwemproxySpec(
-    string Name, ImmutableArray<RingSpec> Rings, int Proxies, int StatsPort, int MbufBytes, RedisSpread Spread)
+    string Name, ImmutableArray<RingSpec> Rings, int Proxies, int StatsPort, int MbufBytes)
 {
     public static TwemproxySpec From(string name, TwemproxyPoolArgs args) => new(
         name, ProxyPorts.Assign([.. args.Pools.Select(RingSpec.From)], args.Proxy.StatsPort), args.Proxy.Replicas,
-        args.Proxy.StatsPort, args.Proxy.MbufBytes, args.Spread);
+        args.Proxy.StatsPort, args.Proxy.MbufBytes);
 }

@@ -39,7 +39,7 @@ internal static class TwemproxyValidation
         BackupRules.Check(args.Backups, name, violations, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
         foreach (var pool in args.Pools)
             RestoreRules.Check(RingValidation.Prefix(pool.Name), pool.Restore, name, pool.Name, violations);
-        TakeOverRules.Check(args, name, args.Pools, violations);
+        TakeoverRules.Check(args, name, args.Pools, violations);
         return violations;
     }
 
@@ -70,7 +70,7 @@ internal static class TwemproxyValidation
         ValueRules.ComponentName(name, longest, violations);
     }
 
-    private static string LongestName(string name, TwemproxyRingArgs pool)
+    private static string LongestName(string name, TwemproxyServerPoolArgs pool)
     {
         var workload = TwemproxyLayout.WorkloadName(name, pool.Name);
         if (pool.ReplicasPerShard == 0)
@@ -109,8 +109,8 @@ internal static class TwemproxyValidation
             "Proxy.Replicas", proxy.Replicas, 1, TwemproxyDefaults.MaxProxies,
             "Clients only reach the shards through a proxy.");
         ValueRules.Image("Proxy.Image", proxy.Image, violations);
-        ValueRules.Memory(
-            "Proxy.Resources.Memory", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources.Memory,
+        ValueRules.Resources(
+            "Proxy.Resources", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources,
             violations);
         if (proxy.Image is null)
         {

@@ -40,7 +40,7 @@ internal static class ZookeeperConfig
     {
         // On ephemeral storage, no server has data to wait for after a stop, or after the only pod was replaced.
         var losesAllPods = scope.Args.Stopped || scope.Spec.Servers == 1;
-        var startsAnew = losesAllPods && scope.Args.Storage is RedisStorage.Ephemeral;
+        var startsAnew = losesAllPods && scope.Args.Storage is DataStorage.Ephemeral;
         var formedSize = startsAnew ? 0 : scope.Spec.Servers;
         return PodFiles.DeclareMutable(
             scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
@@ -51,12 +51,15 @@ internal static class ZookeeperConfig
     /// The declared settings that the data check compares with the servers' data before they restart.
     /// </summary>
     public static Output<DataCheckSpec> CheckOf(ZookeeperEnsembleArgs args) => Output
-        .Tuple(args.Image.ToOutput(), args.Resources.Memory.ToOutput())
-        .Apply(pair => new DataCheckSpec(pair.Item1, pair.Item2.Bytes) { AllowDataLoss = args.AllowDataLoss ?? "" });
+        .Tuple(args.Image.ToOutput(), args.EffectiveResources.Memory.ToOutput())
+        .Apply(pair => new DataCheckSpec(pair.Item1, pair.Item2.Bytes)
+        {
+            AllowDataLoss = Inputs.Joined(args.AllowDataLoss) ?? "",
+        });
 
     /// <summary>The heap in MiB.</summary>
     public static Output<string> HeapMebibytes(ZookeeperEnsembleArgs args) => Output
-        .Tuple(args.Resources.Memory.ToOutput(), args.HeapPercent.ToOutput())
+        .Tuple(args.EffectiveResources.Memory.ToOutput(), args.HeapPercent.ToOutput())
         .Apply(pair => (pair.Item1.Bytes / BytesPerMebibyte * pair.Item2 / 100).ToString(CultureInfo.InvariantCulture));
 
     private static Output<string> Render(ZookeeperScope scope)

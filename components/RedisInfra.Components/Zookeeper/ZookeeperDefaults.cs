@@ -21,6 +21,4 @@ internal static class ZookeeperDefaults
     /// The grace period. A server stops quickly, because all acknowledged writes are already on disk.
     /// </summary>
     public const int GraceSeconds = 30;
-
-    public static Quantity Memory { get; } = Quantity.Gibibytes(1);
 }

@@ -16,7 +16,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// </summary>
     /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
+    public DataStorage Storage { get; set; } = new DataStorage.Claims();
 
     /// <summary>
     /// The storage of each server's transaction log. Every write waits for this disk. The kind of storage and its
@@ -26,15 +26,15 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// A separate volume like <see cref="Storage"/> unless set. On a shared NFS export, it is a separate folder.
     /// </value>
     [OnChange(ChangeKind.Refused)]
-    public RedisStorage? LogStorage { get; set; }
+    public DataStorage? LogStorage { get; set; }
 
     /// <summary>
     /// Allows changes that lose data. Such a change is refused at first, with a message that contains a consent code.
     /// Put that code here to allow that one change. <c>always</c> allows all such changes.
     /// </summary>
-    /// <value>Codes or always, separated by commas; none unless set.</value>
+    /// <value>Codes or always; none unless set.</value>
     [OnChange(ChangeKind.Nothing)]
-    public string? AllowDataLoss { get; set; }
+    public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
     /// The image, with ZooKeeper 3.6 or newer, java and sh. zkServer.sh must be on the PATH, like in the official
@@ -46,7 +46,9 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
 
     /// <summary>Memory and CPU of each server.</summary>
     /// <value>At least 256Mi; 1Gi and 250m unless set.</value>
-    public RedisResourcesArgs Resources { get; set; } = new() { Memory = ZookeeperDefaults.Memory };
+    public RedisResourcesArgs Resources { get; set; } = new();
+
+    internal ContainerResources EffectiveResources => Resources.OrDefaults("1Gi", "250m");
 
     /// <summary>The percentage of the memory limit for the Java heap, which contains all znodes.</summary>
     /// <value>Percent, 20 to 80; 60 unless set.</value>
@@ -104,7 +106,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <summary>The node ports of the Services for the individual servers, beginning with server 1.</summary>
     /// <value>One for each server, 30000 to 32767; chosen by Kubernetes unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<int> ServerNodePorts { get; set; } = [];
+    public List<int> ServerNodePorts { get; set; } = [];
 
     /// <summary>
     /// The DNS domain of the Kubernetes cluster. It can't be changed later, because servers know each other by their

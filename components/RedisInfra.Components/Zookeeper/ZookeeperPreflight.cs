@@ -18,9 +18,10 @@ internal static class ZookeeperPreflight
         preflight.AddImage("Image", args.Image);
         preflight.AddStorage("", spec.Storage);
         preflight.AddStorage("Log", spec.LogStorage, ImmutableKeys.LogStorage);
-        preflight.Nfs.AddStorage("", spec.Storage, spec.Pods, args.Resources);
+        preflight.Nfs.AddStorage("", spec.Storage, spec.Pods, args.EffectiveResources);
         var logFolders = spec.Pods.Select(pod => pod + ZookeeperScope.LogFolderSuffix);
-        preflight.Nfs.AddStorage("Log", spec.LogStorage, logFolders, args.Resources, key: ImmutableKeys.LogStorage);
+        preflight.Nfs.AddStorage(
+            "Log", spec.LogStorage, logFolders, args.EffectiveResources, key: ImmutableKeys.LogStorage);
         // The domain can't change, because servers know each other by their DNS names.
         preflight.Needs.Immutable.Add(ImmutableKeys.ClusterDomain, args.ClusterDomain);
 
@@ -33,7 +34,7 @@ internal static class ZookeeperPreflight
         preflight.AddMembers(spec.Servers, scope.Placement);
 
         preflight.AddCertificate(args.Tls, spec.ServiceName, $"{spec.Pod(0)}.{spec.ServersName}");
-        if (spec.Storage is RedisStorage.Nfs || spec.LogStorage is RedisStorage.Nfs)
+        if (spec.Storage is DataStorage.Nfs || spec.LogStorage is DataStorage.Nfs)
             preflight.AddNfsVolumes();
         preflight.Declare();
     }

@@ -12,7 +12,7 @@ internal sealed class ZookeeperScope(
 
     public override ZookeeperEnsembleArgs Args => args;
 
-    public override string? AllowDataLoss => Args.AllowDataLoss;
+    public override string? AllowDataLoss => Inputs.Joined(Args.AllowDataLoss);
 
     public ZookeeperSpec Spec { get; } = spec;
 
@@ -27,18 +27,18 @@ internal sealed class ZookeeperScope(
         [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, LogFolderSuffix)];
 
     public Placement Placement =>
-        new(Args.Pod, Selector, Spec.Spread, Args.TopologyKey) { NeedsOwnDomain = true };
+        new(Args.Pod, Selector, Args.Placement) { NeedsOwnDomain = true };
 
     public Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
     public Dictionary<string, string> LabelsOf(string role) => Labels.ForZookeeper(Name, role);
 
-    private ServerVolume VolumeOf(string name, RedisStorage storage, string folderSuffix) =>
+    private ServerVolume VolumeOf(string name, DataStorage storage, string folderSuffix) =>
         new(storage, LabelsOf(Labels.ZookeeperComponent))
         {
             Name = name,
             RolePrefix = $"{name}-",
             FolderSuffix = folderSuffix,
-            SharedPvc = storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
+            SharedPvc = storage is DataStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
         };
 }

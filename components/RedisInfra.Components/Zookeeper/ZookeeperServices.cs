@@ -84,7 +84,7 @@ internal static class ZookeeperServices
             "ZooKeeper", scope.LabelsOf, [source],
             ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
             ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)));
-        if (scope.Spec.Storage is RedisStorage.Claims || scope.Spec.LogStorage is RedisStorage.Claims)
+        if (scope.Spec.Storage is DataStorage.Claims || scope.Spec.LogStorage is DataStorage.Claims)
             watched = watched.WithVolumes([$"(data|log)-{scope.Name}-[0-9]+"]);
         return scope.Args.Tls?.Issuer is null ? watched : watched.WithCertificate(ServerTls.IssuedName(scope));
     }

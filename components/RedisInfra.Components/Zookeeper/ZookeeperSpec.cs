@@ -7,12 +7,11 @@ namespace RedisInfra.Components;
 /// <param name="Servers">The number of servers.</param>
 /// <param name="Storage">The storage of each server's data.</param>
 /// <param name="LogStorage">The storage of each server's transaction log.</param>
-/// <param name="Spread">Whether servers may share a node or zone.</param>
 /// <param name="Metrics">Whether the servers provide metrics.</param>
 /// <param name="ServerServices">The type of each server's Service; null for none.</param>
 /// <param name="ServerNodePorts">The node ports of these Services; empty if Kubernetes chooses them.</param>
 internal sealed record ZookeeperSpec(
-    string Name, int Servers, RedisStorage Storage, RedisStorage LogStorage, RedisSpread Spread, bool Metrics,
+    string Name, int Servers, DataStorage Storage, DataStorage LogStorage, bool Metrics,
     RedisServiceType? ServerServices, ImmutableArray<int> ServerNodePorts)
 {
     public string ServiceName => Name;
@@ -35,6 +34,6 @@ internal sealed record ZookeeperSpec(
     public string Pod(int ordinal) => FormattableString.Invariant($"{Name}-{ordinal}");
 
     public static ZookeeperSpec From(string name, ZookeeperEnsembleArgs args) => new(
-        name, args.Servers, args.Storage, args.LogStorage ?? args.Storage, args.Spread,
+        name, args.Servers, args.Storage, args.LogStorage ?? args.Storage,
         args.Metrics || args.Monitoring is not null, args.ServerServices, [.. args.ServerNodePorts]);
 }

@@ -43,7 +43,7 @@ internal static class ZookeeperValidation
             "Servers", args.Servers, 1, ZookeeperDefaults.MaxServers,
             "An even number tolerates no more failures than the odd number below it, and more than "
             + $"{ZookeeperDefaults.MaxServers} servers make writes slow.");
-        if (args is { Storage: RedisStorage.Claims data, LogStorage: RedisStorage.Claims log }
+        if (args is { Storage: DataStorage.Claims data, LogStorage: DataStorage.Claims log }
             && data.RetentionPolicy != log.RetentionPolicy)
         {
             violations.Add(
@@ -52,8 +52,8 @@ internal static class ZookeeperValidation
                 "A server can only use both of its volumes together.", "Use the same policy for both.");
         }
 
-        RedisStorage[] volumes = [args.Storage, args.LogStorage ?? args.Storage];
-        if (args.Stopped && volumes.Count(volume => volume is RedisStorage.Ephemeral) == 1)
+        DataStorage[] volumes = [args.Storage, args.LogStorage ?? args.Storage];
+        if (args.Stopped && volumes.Count(volume => volume is DataStorage.Ephemeral) == 1)
         {
             violations.AddConflict(
                 "Stopped", "only one of the two volumes is ephemeral",
@@ -65,8 +65,8 @@ internal static class ZookeeperValidation
         PodRules.Check(args, violations);
         ValueRules.Image("Image", args.Image, violations);
         ValueRules.AllowDataLoss("AllowDataLoss", args.AllowDataLoss, violations);
-        ValueRules.Memory(
-            "Resources.Memory", "ZooKeeper", ZookeeperDefaults.MinMemoryMebibytes, args.Resources.Memory, violations);
+        ValueRules.Resources(
+            "Resources", "ZooKeeper", ZookeeperDefaults.MinMemoryMebibytes, args.Resources, violations);
         violations.RequireRange(
             "HeapPercent", args.HeapPercent, ZookeeperDefaults.MinHeapPercent, ZookeeperDefaults.MaxHeapPercent,
             "The heap contains all znodes, and Java also needs other memory.");
@@ -84,10 +84,10 @@ internal static class ZookeeperValidation
     public static Violations Warn(ZookeeperSpec spec)
     {
         var violations = new Violations(Where(spec.Name));
-        if (spec.Storage is RedisStorage.Ephemeral || spec.LogStorage is RedisStorage.Ephemeral)
+        if (spec.Storage is DataStorage.Ephemeral || spec.LogStorage is DataStorage.Ephemeral)
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, spec.Storage is RedisStorage.Ephemeral ? "Storage" : "LogStorage",
+                ArgumentErrors.DataOnlyInPods, spec.Storage is DataStorage.Ephemeral ? "Storage" : "LogStorage",
                 "The storage is ephemeral.", "All data is lost if a majority of the pods is deleted.",
                 "Use PVCs or NFS.");
         }

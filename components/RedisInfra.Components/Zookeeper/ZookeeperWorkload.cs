@@ -40,7 +40,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
     {
         var args = scope.Args;
         var founded = new SecretVolumeSourceArgs { SecretName = scope.Spec.FoundedName, Optional = true };
-        var pod = new AgentPod(scope, args.Resources, ServerKind.Zookeeper)
+        var pod = new AgentPod(scope, args.EffectiveResources, ServerKind.Zookeeper)
         {
             Set = (scope.Spec.EnsembleName, scope.Domain),
             Folders = [(PodLayout.Founded, founded, PodLayout.FoundedFolder)],
@@ -77,7 +77,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         {
             Name = "zookeeper",
             Image = scope.Args.Image,
-            ImagePullPolicy = scope.Args.ImagePullPolicy,
+            ImagePullPolicy = $"{scope.Args.ImagePullPolicy}",
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Ports =
             {
@@ -90,7 +90,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
                 ContainerBuilder.FromField("POD_NAME", "metadata.name"),
                 new EnvVarArgs { Name = "HEAP_MB", Value = ZookeeperConfig.HeapMebibytes(scope.Args) },
             },
-            Resources = ContainerBuilder.Resources(scope.Args.Resources),
+            Resources = ContainerBuilder.Resources(scope.Args.EffectiveResources),
             VolumeMounts = PodBuilder.Mounts([.. scope.Volumes.Select(volume => volume.Mount)]),
             SecurityContext = ContainerBuilder.Restricted(),
         };

@@ -170,7 +170,7 @@ public sealed class InstallationReader
         if (index < 0)
         {
             var watched = string.Join(", ", names.DefaultIfEmpty("no master"));
-            return new(candidate) { Problem = $"it watches {watched}; see takeOver.masterName" };
+            return new(candidate) { Problem = $"it watches {watched}; see takeover.masterName" };
         }
 
         var name = names[index];

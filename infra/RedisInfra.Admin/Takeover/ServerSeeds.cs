@@ -69,7 +69,7 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
         var seeds = OfDeployment(directory, name, request.Pool);
         var hasPools = directory.OfDeployment(name).Any(pod => pod.Pool != "");
         if (hasPools && seeds.Locations.Count == 0)
-            throw Refusal(request, "it has several pools or none of this name, so takeOver.pool must name one");
+            throw Refusal(request, "it has several pools or none of this name, so takeover.pool must name one");
         return seeds;
     }
 

@@ -36,7 +36,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             return record;
         throw new DiagnosticException(TakeoverErrors.OtherSource.At(
             request.Target.Name,
-            $"This deployment has already taken over {record.Source}, and takeOver now names {request.Source}."));
+            $"This deployment has already taken over {record.Source}, and `takeover` now names {request.Source}."));
     }
 
     /// <summary>
@@ -190,7 +190,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
                     request.Target.Name,
                     $"{removed}, and its switch was interrupted, so clients may be unable to write.",
-                    remedy: "If the deployment's pods still exist, declare takeOver again, and run up: it finishes "
+                    remedy: "If the deployment's pods still exist, declare `takeover` again, and run up: it finishes "
                         + $"the switch. Otherwise run `redisinfra takeover rollback {request.Target.Deployment}`."));
             case TakeoverStage.RestartingSource or TakeoverStage.RollingBack:
                 throw new DiagnosticException(DescribeRollback(record));

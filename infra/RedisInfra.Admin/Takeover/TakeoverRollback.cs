@@ -27,7 +27,8 @@ public sealed class TakeoverRollback(
         switch (record)
         {
             case null or { Stage: TakeoverStage.Copying }:
-                throw Refusal(["the clients haven't been switched"], "To give up, remove takeOver and aliases.");
+                throw Refusal(
+                    ["the clients haven't been switched"], "To give up, remove `takeover` and `serviceAliases`.");
             case { Stage: TakeoverStage.Finishing or TakeoverStage.Finished }:
                 throw Refusal(["the old installation was removed"]);
             case { IsFromMarker: true }:

@@ -78,7 +78,7 @@ internal sealed class TakeoverSwitch(
             throw new IOException("it no longer reports changes");
         await copy.CopyChangesAsync(cancellationToken);
         if (copy.WrittenKey is { } key)
-            throw new IOException($"takeOver.writersStopped is set, and a client has changed {key}");
+            throw new IOException($"takeover.writersStopped is set, and a client has changed {key}");
         await copy.CheckKeyCountAsync(cancellationToken);
     }
 }

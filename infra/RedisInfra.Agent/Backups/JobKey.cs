@@ -29,7 +29,7 @@ internal sealed class JobKey(string text)
 
     public static DiagnosticException Missing(BackupSettings settings) => new(SharedErrors.WrongKey.At(
         settings.Place, "Encrypted backups need a key, and the pod has none, or an empty one.",
-        remedy: "Set encryptionSecret to the Secret with the key."));
+        remedy: "Set encryptionSecretName to the Secret with the key."));
 
     private static string? ReadText()
     {

@@ -24,7 +24,7 @@ internal sealed record RestoreFiles(
             throw new DiagnosticException(SharedErrors.NotSigned.At(
                 settings.Place, "An encryption key is declared, and plain files aren't signed.",
                 cause: "Anybody who can write to the target may have created them.",
-                remedy: "If you trust the files, remove restore.encryptionSecret."));
+                remedy: "If you trust the files, remove restore.encryptionSecretName."));
         }
 
         List<BackupFile> files = [];

@@ -114,5 +114,6 @@ public static class AgentErrors
         "RI7090",
         Text: "The TLS certificate of the target is from an unknown CA, has expired, or is for another host name.",
         Cause: "",
-        Remedy: "For an S3 server with its own CA, set caSecret of the target to a Secret that has this CA in ca.crt.");
+        Remedy: "For an S3 server with its own CA, set caSecretName of the target to a Secret that has this CA "
+            + "in ca.crt.");
 }

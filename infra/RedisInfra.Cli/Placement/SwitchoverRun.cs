@@ -68,7 +68,8 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
             deployment.CallAsync(plan.Master, hold, cancellationToken),
             deployment.CallAsync(plan.Replica, hold, cancellationToken));
         console.WriteLine(replies.Any(reply => reply.Outcome == AgentOutcome.Done)
-            ? "The agents don't spread the masters for one hour. The next up does, unless spreadMasters is false."
+            ? "The agents don't spread the masters for one hour. The next up does, unless "
+                + "placement.spreadMasters is false."
             : $"warning: the agents may spread the masters again in a few minutes: {replies[0].Message}");
     }
 }

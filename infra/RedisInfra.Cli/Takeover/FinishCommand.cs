@@ -91,8 +91,8 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
             yield return $"Delete the {item.Id}.";
         foreach (var (id, reason) in plan.Kept)
             yield return $"Keep the {id}, because {reason}.";
-        if (usage.Entry is { HasTakeOver: true })
-            yield return "Remove takeOver from the stack file.";
+        if (usage.Entry is { HasTakeover: true })
+            yield return "Remove `takeover` from the stack file.";
         if (record.Stage == TakeoverStage.Finished)
             yield break;
 
@@ -107,7 +107,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
 
     private static string NextStep(FinishWork work) => work.Usage.Entry is { } entry
         ? $"Commit {entry.Settings.Path}, and run `redisinfra up`, which restarts nothing."
-        : "Remove TakeOver from your program, keep Aliases, and run `redisinfra up`. If the program reads its password "
+        : "Remove Takeover from your program, keep Aliases, and run `redisinfra up`. If the program reads its password "
             + "from a Secret of the old servers, give it the same password from its configuration before you remove "
             + "that Secret.";
 }

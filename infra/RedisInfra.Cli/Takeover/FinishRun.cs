@@ -55,8 +55,8 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
             await editor.SetPasswordAsync(password, cancellationToken);
         if (work.Record.Stage != TakeoverStage.Finished)
             await DeleteAsync(work, report, cancellationToken);
-        if (work.Usage.Entry is { HasTakeOver: true })
-            await editor.RemoveTakeOverAsync(cancellationToken);
+        if (work.Usage.Entry is { HasTakeover: true })
+            await editor.RemoveTakeoverAsync(cancellationToken);
     }
 
     private async Task DeleteAsync(FinishWork work, Action<string> report, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using System.Numerics;
+using RedisInfra.Components;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
@@ -44,7 +45,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             if (PasswordLength > 0 && Secret is null)
                 yield return "password";
             if (Request.User is not null)
-                yield return "takeOver.password";
+                yield return "takeover.password";
         }
     }
 
@@ -74,7 +75,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return $"Takes over {Summary}.";
         yield return "While rehearse is set, no client is switched. Check which clients may connect.";
         if (Services.Count == 0)
-            yield return "Name the Services of the clients as aliases, or give the clients a new address.";
+            yield return "Name the Services of the clients as serviceAliases, or give the clients a new address.";
         if (Source.Ring is not null)
             yield return "Set the image of the proxies: docs/reference/twemproxy.md.";
         if (Request.User is { } user)
@@ -82,7 +83,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Request.Tls)
             yield return "Declare TLS with a certificate that the clients trust: docs/how-to/tls.md.";
         if (Request is { Tls: true, TlsSecret: null })
-            yield return "Unless the system trusts the old CA, name a Secret with its ca.crt as takeOver.tlsSecret.";
+            yield return "Unless the system trusts the old CA, name a Secret with its ca.crt as "
+                + "takeover.tlsSecretName.";
         if (Survey.NeededModules.ToList() is [_, ..] modules)
             yield return $"Declare these modules: {string.Join(", ", modules)}.";
         if (Survey.OtherTypes.ToList() is [_, ..] types)
@@ -108,7 +110,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         foreach (var setting in Passwords())
             yield return setting;
         if (Services.Count > 0)
-            yield return Setting.Create("Aliases", Services);
+            yield return Setting.Create("ServiceAliases", Services);
         Setting?[] source =
         [
             Request.Service is { } service ? Setting.Create("Service", service) : null,
@@ -118,10 +120,10 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             Request.MasterName is { } name ? Setting.Create("MasterName", name) : null,
             Request.User is { } user ? Setting.Create("User", user) : null,
             Request.Tls ? Setting.Create("Tls", true) : null,
-            Request.TlsSecret is { } secret ? Setting.Create("TlsSecret", secret) : null,
+            Request.TlsSecret is { } secret ? Setting.Create("TlsSecretName", secret) : null,
             Setting.Create("Rehearse", true),
         ];
-        yield return new("TakeOver", "", "new()") { Inner = [.. source.OfType<Setting>()] };
+        yield return new("Takeover", "", "new()") { Inner = [.. source.OfType<Setting>()] };
     }
 
     private Setting Pools(PoolProposal pool) => new("Pools", "", "")
@@ -133,9 +135,10 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     {
         if (Topology is BackupTopology.Cluster or BackupTopology.Twemproxy)
             yield return Setting.Create("Shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
-        var replicas = Topology == BackupTopology.Sentinel ? Math.Max(Replicas, 1) : Replicas;
-        if (Topology != BackupTopology.Standalone)
-            yield return Setting.Create("ReplicasPerShard", replicas);
+        if (Topology == BackupTopology.Sentinel)
+            yield return Setting.Create("Replicas", Math.Max(Replicas, 1));
+        else if (Topology != BackupTopology.Standalone)
+            yield return Setting.Create("ReplicasPerShard", Replicas);
         // Leave room for the largest master's maxmemory, or for 1.5 times its data if that is more.
         var data = Source.Masters.Max(
             master => Math.Max(master.Info.Number("maxmemory"), master.Info.DataMemory * 3 / 2));
@@ -143,14 +146,17 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
         var files = MemoryBudget.Files(MemoryBudget.Create(memory * Mebibyte).Data, persists: true);
         var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)(files >> 30) + 1));
-        yield return new(
-            "Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = Quantity.Mebibytes({memory}) }}");
+        yield return new("Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = \"{memory}Mi\" }}");
         yield return new(
             "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
-            $"new RedisStorage.Claims {{ Size = Quantity.Gibibytes({disk}) }}");
+            $"new DataStorage.Claims {{ Size = \"{disk}Gi\" }}");
         var policy = Source.Masters[0].Info.Text("maxmemory_policy");
-        if (policy is not ("noeviction" or ""))
-            yield return Setting.Create("MaxMemoryPolicy", policy);
+        if (policy is "noeviction" or "")
+            yield break;
+        var member = Enum.TryParse(policy.Replace("-", ""), ignoreCase: true, out RedisMaxMemoryPolicy known)
+            ? $"{known}"
+            : policy;
+        yield return new("MaxMemoryPolicy", Setting.Literal(policy), $"{nameof(RedisMaxMemoryPolicy)}.{member}");
     }
 
     private IEnumerable<Setting> Passwords()

@@ -11,6 +11,13 @@ internal sealed record Setting(string Name, string InYaml, string InCode)
 
     public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
 
+    /// <summary>A collection initializer suits both a plain list and an InputList.</summary>
+    public static Setting Create(string name, IReadOnlyList<string> values)
+    {
+        var items = string.Join(", ", values.Select(Literal));
+        return new(name, $"[{items}]", $"{{ {items} }}");
+    }
+
     public IEnumerable<string> Yaml() =>
         [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(setting => setting.Yaml()).Select(line => $"  {line}")];
 
@@ -29,7 +36,6 @@ internal sealed record Setting(string Name, string InYaml, string InCode)
     public static string Literal(object value) => value switch
     {
         string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
-        IEnumerable<string> texts => $"[{string.Join(", ", texts.Select(Literal))}]",
         _ => $"{value}".ToLowerInvariant(),
     };
 }

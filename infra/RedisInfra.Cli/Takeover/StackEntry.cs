@@ -8,7 +8,7 @@ internal sealed record StackEntry(YamlFile Settings, string Name)
 {
     private const string RedisKey = "redis-infra:redis";
 
-    public bool HasTakeOver => At("takeOver") is not null;
+    public bool HasTakeover => At("takeover") is not null;
 
     /// <summary>Null if the entry names no Secret with its password.</summary>
     public (string Name, string Key)? PasswordSecret =>
@@ -27,13 +27,13 @@ internal sealed record StackEntry(YamlFile Settings, string Name)
     public static string PathOf(string name, string key) => $"{RedisKey}.{name}.{key}";
 
     /// <summary>
-    /// The strings in the whole file that may name a Secret, except in this entry's takeOver and passwordSecret.
+    /// The strings in the whole file that may name a Secret, except in this entry's takeover and passwordSecret.
     /// </summary>
     public IEnumerable<string> OtherSecrets() => SecretsIn(RedisKey, Settings.At("config", RedisKey));
 
     private IEnumerable<string> SecretsIn(string path, YamlNode? node) => node switch
     {
-        _ when path == PathOf(Name, "takeOver") || path == PathOf(Name, "passwordSecret") => [],
+        _ when path == PathOf(Name, "takeover") || path == PathOf(Name, "passwordSecret") => [],
         YamlMappingNode map => map.Children.SelectMany(entry => SecretsIn($"{path}.{entry.Key}", entry.Value)),
         YamlSequenceNode list => list.Children.SelectMany(item => SecretsIn(path, item)),
         _ => path.Contains("secret", StringComparison.OrdinalIgnoreCase) ? [$"{node}"] : [],

@@ -18,8 +18,8 @@ internal sealed class StackFileEditor(Stack stack, string name)
         await RunAsync(draft, ["rm", PathOf("passwordSecret")], "", cancellationToken);
     });
 
-    public Task RemoveTakeOverAsync(CancellationToken cancellationToken) =>
-        EditAsync(draft => RunAsync(draft, ["rm", PathOf("takeOver")], "", cancellationToken));
+    public Task RemoveTakeoverAsync(CancellationToken cancellationToken) =>
+        EditAsync(draft => RunAsync(draft, ["rm", PathOf("takeover")], "", cancellationToken));
 
     private string PathOf(string key) => StackEntry.PathOf(name, key);
 

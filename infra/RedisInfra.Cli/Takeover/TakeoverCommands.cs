@@ -12,7 +12,7 @@ namespace RedisInfra.Cli.Takeover;
 /// <summary><c>redisinfra takeover</c>: the two ways to end a takeover after its switch.</summary>
 internal sealed class TakeoverCommands(IAnsiConsole console)
 {
-    public Argument<string> Name { get; } = new("name") { Description = "The deployment that has takeOver." };
+    public Argument<string> Name { get; } = new("name") { Description = "The deployment that has `takeover`." };
 
     public Option<string?> Stack { get; } = StackOption.Create();
 
@@ -32,7 +32,7 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
             ?? throw new DiagnosticException(CommandLineErrors.UnknownName.At(
                 deployment.QualifiedName,
                 "The deployment has no takeover in the stack's state.",
-                remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients."));
+                remedy: "Name the deployment that has `takeover`, after `redisinfra up` has switched its clients."));
         await Target.ShowAsync(console, [deployment.Location], cancellationToken);
         return (deployment, takeover);
     }

@@ -26,7 +26,7 @@ public static class SharedErrors
         "RI7003",
         Text: "A backup is encrypted and there is no key, or its signature doesn't match the key.",
         Cause: "",
-        Remedy: "Set encryptionSecret to the Secret with the key of these backups, or use another folder for a new "
+        Remedy: "Set encryptionSecretName to the Secret with the key of these backups, or use another folder for a new "
             + "key. If the key is right, choose another backup, and find out who can write to the target.");
 
     public static readonly DiagnosticDescriptor NoUsableBackup = new(

@@ -31,8 +31,8 @@ public sealed record Consent(string Allowed, string Change)
     public static string Next(string previous, IEnumerable<string> declared) => Hash([previous, .. declared]);
 
     /// <summary>The words in a value of AllowDataLoss that mean nothing.</summary>
-    public static IEnumerable<string> Invalid(string allowed) =>
-        Words(allowed).Where(word => word != Always && !IsCode(word));
+    public static IEnumerable<string> Invalid(IEnumerable<string> words) =>
+        words.Where(word => word != Always && !IsCode(word));
 
     /// <summary>Whether a value of AllowDataLoss adopts or discards data folders.</summary>
     public static bool MayApplyToFolders(string allowed) => Words(allowed).Any(word =>

@@ -105,13 +105,6 @@ public static class ArgumentErrors
         Remedy: "For a new pool, use `Murmur` or `Crc32a`.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor UnsupportedCommands = new(
-        "RI2154",
-        Text: "Clients use commands that twemproxy doesn't support.",
-        Cause: "The proxy closes the connection when it receives such a command.",
-        Remedy: "Avoid these commands, or use a RedisCluster.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor ShardsWithoutTls = new(
         "RI2156",
         Text: "Connections from clients to the proxies are encrypted, but connections to the shards aren't.",

@@ -319,7 +319,7 @@ public static class HealthErrors
             + "single point of failure.",
         Cause: "",
         Remedy: "Add the nodes or zones that the message names, or declare another number of shards. To accept the "
-            + "risk, declare faultTolerance: see docs/how-to/spread-pods.md#accept-a-risk.");
+            + "risk, declare placement.faultTolerance: see docs/how-to/spread-pods.md#accept-a-risk.");
 
     public static readonly DiagnosticDescriptor OnlyNodesCount = new(
         "RI4987",

@@ -80,12 +80,12 @@ public static class KubernetesErrors
 
     public static readonly DiagnosticDescriptor TooFewNodes = new(
         "RI4602",
-        Text: "Spread is Required, and there are too few suitable nodes or zones at the moment.",
+        Text: "The spread is required, and there are too few suitable nodes or zones at the moment.",
         Cause: "Each member needs a node or zone of its own, and proxies and twemproxy shards need at least one "
             + "suitable node or zone. If the scheduler counts a node or zone that accepts no pods, it also allows "
             + "only one pod on each of the others.",
         Remedy: "Unless an autoscaler adds nodes, add them yourself, let the pods tolerate the taints of existing "
-            + "nodes, set Spread to Preferred, or declare fewer replicas.",
+            + "nodes, set placement.spread to preferred, or declare fewer replicas.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor NotCheckedYet = new(

@@ -11,7 +11,7 @@ public static class StorageErrors
             + "storage, storage class, workload, cluster domain or master name, the shard of a member, the name of a "
             + "ZooKeeper server, or the size of volumes that can't be resized in this way.",
         Cause: "",
-        Remedy: "Roll back the change. For Redis, you can also declare another deployment with takeOver: see "
+        Remedy: "Roll back the change. For Redis, you can also declare another deployment with `takeover`: see "
             + "docs/how-to/change-topology.md.");
 
     public static readonly DiagnosticDescriptor ForeignFolder = new(

@@ -10,7 +10,7 @@ public static class TakeoverErrors
         Text: "The source, which is the Redis to take over, isn't found, isn't healthy, refuses the password, is a "
             + "proxy, is older than Redis 6.2, or blocks a command that reads keys.",
         Cause: "",
-        Remedy: "Repair the source, or correct takeOver. Name the servers or their Sentinels, not a proxy. You can "
+        Remedy: "Repair the source, or correct `takeover`. Name the servers or their Sentinels, not a proxy. You can "
             + "also restore an RDB file of the source: see docs/how-to/restore.md.");
 
     public static readonly DiagnosticDescriptor SourceCannotPause = new(
@@ -18,26 +18,26 @@ public static class TakeoverErrors
         Text: "The source blocks a command that the takeover needs to pause writes, to refuse writes, or to track "
             + "changed keys.",
         Cause: "Writes during the switch would be lost.",
-        Remedy: "Stop all writers, and set takeOver.writersStopped.");
+        Remedy: "Stop all writers, and set takeover.writersStopped.");
 
     public static readonly DiagnosticDescriptor SourceTooBusy = new(
         "RI8008",
         Text: "Some keys change constantly, and can't be copied within the time for which writes may be paused.",
         Cause: "",
-        Remedy: "Raise takeOver.maxPause, trim these keys or stop their writers, or run up closer to the servers.");
+        Remedy: "Raise takeover.maxPause, trim these keys or stop their writers, or run up closer to the servers.");
 
     public static readonly DiagnosticDescriptor ClientsMustChange = new(
         "RI8009",
         Text: "Some clients would stop working after the switch to the new servers, unless they are changed.",
         Cause: "",
-        Remedy: "Correct the declaration, or prepare the clients and set takeOver.allowClientChanges.");
+        Remedy: "Correct the declaration, or prepare the clients and set takeover.allowClientChanges.");
 
     public static readonly DiagnosticDescriptor ServiceNotSwitchable = new(
         "RI8010",
         Text: "The Service of an alias can't be switched. Without a takeover, a Service that belongs to something "
             + "else is left as it is, and this is a warning.",
         Cause: "",
-        Remedy: "Remove the Service from aliases, or see docs/how-to/take-over.md#services.");
+        Remedy: "Remove the Service from serviceAliases, or see docs/how-to/take-over.md#services.");
 
     public static readonly DiagnosticDescriptor TargetNotEmpty = new(
         "RI8011",
@@ -56,7 +56,7 @@ public static class TakeoverErrors
         "RI8013",
         Text: "The deployment has already taken over another source.",
         Cause: "",
-        Remedy: "Remove takeOver, or take the other source over into a new deployment.");
+        Remedy: "Remove `takeover`, or take the other source over into a new deployment.");
 
     public static readonly DiagnosticDescriptor CopyStopped = new(
         "RI8014",
@@ -68,7 +68,7 @@ public static class TakeoverErrors
         "RI8015",
         Text: "The switch of the clients to the new servers has stopped halfway, so clients may be unable to write.",
         Cause: "",
-        Remedy: "Run up again now, with takeOver declared: it finishes the switch. To go back instead, see "
+        Remedy: "Run up again now, with `takeover` declared: it finishes the switch. To go back instead, see "
             + "docs/how-to/take-over.md#back-to-the-old-servers.");
 
     public static readonly DiagnosticDescriptor BothSidesWritable = new(
@@ -142,7 +142,7 @@ public static class TakeoverErrors
 
     public static readonly DiagnosticDescriptor RemovedWithStoppedPods = new(
         "RI8034",
-        Text: "The setting takeOver, or its whole deployment, is being removed while the old pods are still stopped.",
+        Text: "The setting `takeover`, or its whole deployment, is being removed while the old pods are still stopped.",
         Cause: "The takeover's record is kept, because only that record can make the old servers work again.",
         Remedy: "End the takeover with `redisinfra takeover finish NAME` or `redisinfra takeover rollback NAME`. Then "
             + "run the command again: see docs/how-to/take-over.md#5-finish.");

@@ -15,7 +15,7 @@ public static class TwemproxyErrors
         "RI3427",
         Text: "A nutcracker configuration has several pools and none is selected, or the selected pool doesn't exist.",
         Cause: "",
-        Remedy: "Name the pool in takeOver.pool, or with `redisinfra inspect --pool`.");
+        Remedy: "Name the pool in takeover.pool, or with `redisinfra inspect --pool`.");
 
     public static readonly DiagnosticDescriptor AmbiguousShards = new(
         "RI3430",

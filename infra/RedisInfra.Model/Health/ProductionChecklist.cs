@@ -43,7 +43,7 @@ public static class ProductionChecklist
         if (outages.Count > 0 && redundancy.MustSurvive(FailureDomainKind.Zone))
             return "One failed zone can cause an outage.";
         if (!redundancy.MustSurvive(FailureDomainKind.Node))
-            return "With faultTolerance: none, pods may end up on one node.";
+            return "With placement.faultTolerance: none, pods may end up on one node.";
         return null;
     }
 }

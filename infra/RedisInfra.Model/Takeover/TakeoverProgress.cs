@@ -22,7 +22,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
             if (Request.Deployment is { } old)
             {
                 return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove {old} "
-                    + "from the program, together with takeOver.";
+                    + "from the program, together with `takeover`.";
             }
 
             var finish = $"run {FinishCommand}, which lists the old objects and removes them";
@@ -73,7 +73,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
     {
         null when Request.Rehearse => NextStep(
             HealthLevel.Ok, "The takeover is only rehearsed, so clients still use the old servers.",
-            "To switch them, remove takeOver.rehearse, and run `redisinfra up`."),
+            "To switch them, remove takeover.rehearse, and run `redisinfra up`."),
         null or TakeoverStage.Copying when Record is not { Old: [_, ..] } => NextStep(
             HealthLevel.AtRisk, "The copy of the keys hasn't finished, so clients still use the old servers.",
             "Unless an update is running, run `redisinfra up`."),
@@ -84,7 +84,8 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
         TakeoverStage.Finishing => NextStep(
             HealthLevel.AtRisk, "The old installation is only partly removed.", $"Run {FinishCommand} again."),
         TakeoverStage.Finished => NextStep(
-            HealthLevel.Ok, "The takeover is finished.", "Run `redisinfra up` without takeOver. Keep aliases."),
+            HealthLevel.Ok, "The takeover is finished.",
+            "Run `redisinfra up` without `takeover`. Keep `serviceAliases`."),
         _ => [new(HealthLevel.Failing, DescribeRollback())],
     };
 

@@ -27,7 +27,7 @@ internal static class DrainChecks
                 $"These members would change their shards: {Amounts.List(named)}.",
                 cause: "A member must stay in its shard while it has data.",
                 remedy: "Roll back the change. To group the members differently, declare a new cluster, and copy "
-                    + "the keys into it with takeOver.");
+                    + "the keys into it with `takeover`.");
             yield return new CheckFailure(SpecJson.InputName, refusal.ToString());
             yield break;
         }

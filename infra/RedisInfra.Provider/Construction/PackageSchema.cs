@@ -19,12 +19,11 @@ internal sealed class PackageSchema
     {
         [typeof(string)] = "string",
         [typeof(TimeSpan)] = "string",
-        [typeof(Quantity)] = "string",
         [typeof(bool)] = "boolean",
         [typeof(int)] = "integer",
     };
 
-    private static readonly Type[] s_lists = [typeof(InputList<>), typeof(IReadOnlyList<>), typeof(ImmutableArray<>)];
+    private static readonly Type[] s_lists = [typeof(InputList<>), typeof(List<>), typeof(ImmutableArray<>)];
 
     /// <summary>The descriptions of the groups that only exist as keys, and so have no documentation in C#.</summary>
     private static readonly Dictionary<string, string> s_keyGroups = new()
@@ -163,7 +162,7 @@ internal sealed class PackageSchema
         {
             value = ArgumentDocs.WithNone(value, $"\"{none}\"");
             if ((string?)input["type"] != "string")
-                input = OneOf(input, Declare("Disabled", ChoiceOf([none], "Switches a setting off."), isPlain));
+                input = OneOf(input, Declare("Disabled", Disabled(none), isPlain));
         }
 
         input["description"] = $"{_docs.Read(argument, "summary")} {value}".Trim();
@@ -178,13 +177,7 @@ internal sealed class PackageSchema
     {
         if (argument.Name == nameof(TwemproxyPoolArgs.Pools))
             return MapOf(TypeOf(argument.PropertyType.GenericTypeArguments[0], isPlain));
-
-        var words = argument.Name == nameof(RedisServerArgs.MaxMemoryPolicy)
-            ? ServerDefaults.MaxMemoryPolicies
-            : argument.GetCustomAttribute<ChoicesAttribute>()?.Words;
-        return words is null
-            ? TypeOf(argument.PropertyType, isPlain)
-            : Declare(argument.Name, ChoiceOf(words, _docs.Read(argument, "summary")), isPlain);
+        return TypeOf(argument.PropertyType, isPlain);
     }
 
     private JsonObject TypeOf(Type type, bool isPlain)
@@ -211,16 +204,12 @@ internal sealed class PackageSchema
         }
     }
 
-    /// <summary>An enum for an argument that is a string in C#, but only takes certain words.</summary>
-    private static JsonObject ChoiceOf(IEnumerable<string> words, string description) => new()
+    /// <summary>An enum with the one word that stands for null.</summary>
+    private static JsonObject Disabled(string word) => new()
     {
         ["type"] = "string",
-        ["description"] = description,
-        ["enum"] = new JsonArray([.. words.Select(word => new JsonObject
-        {
-            ["name"] = string.Concat(word.Split('-').Select(Capitalized)),
-            ["value"] = word,
-        })]),
+        ["description"] = "Switches a setting off.",
+        ["enum"] = new JsonArray(new JsonObject { ["name"] = Capitalized(word), ["value"] = word }),
     };
 
     private static string Capitalized(string word) => char.ToUpperInvariant(word[0]) + word[1..];

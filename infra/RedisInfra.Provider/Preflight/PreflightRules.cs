@@ -45,7 +45,7 @@ internal static class PreflightRules
             var otherWay = staysOnNfs ? DestructiveAdvice.ChangeExport() : DestructiveAdvice.DestroyDeployment();
             yield return StorageErrors.ImmutableSetting.At(
                 subject, $"{argument} would change from {deployed} to {declared}.", cause,
-                remedy: $"Leave it at {deployed}, or declare another deployment with takeOver: see "
+                remedy: $"Leave it at {deployed}, or declare another deployment with `takeover`: see "
                     + $"docs/how-to/change-topology.md. {otherWay}.");
         }
     }

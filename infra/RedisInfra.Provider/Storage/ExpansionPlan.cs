@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Components;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
@@ -56,13 +57,13 @@ internal sealed record ExpansionPlan(
         {
             if (old.Find(wanted.Name) is not { } was)
                 continue;
-            if (StorageSize.Bytes(wanted.Size) < StorageSize.Bytes(was.Size))
+            if (Quantity.BytesOf(wanted.Size) < Quantity.BytesOf(was.Size))
             {
                 yield return StorageErrors.ImmutableSetting.At(
                     inputs.Where, $"The size of \"{wanted.Name}\" changes from {was.Size} to {wanted.Size}.",
                     cause: "Volumes can't shrink.",
                     remedy: $"Leave it at {was.Size}, or declare another deployment with the smaller size and "
-                        + "takeOver: see docs/how-to/change-topology.md.");
+                        + "`takeover`: see docs/how-to/change-topology.md.");
             }
 
             if (wanted.StorageClass != was.StorageClass && OtherClass(inputs, wanted, facts) is { } other)
@@ -73,7 +74,7 @@ internal sealed record ExpansionPlan(
                     + $"{FormatClass(wanted.StorageClass)}.",
                     cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
                     remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
-                        + "takeOver: see docs/how-to/change-topology.md.");
+                        + "`takeover`: see docs/how-to/change-topology.md.");
             }
         }
     }

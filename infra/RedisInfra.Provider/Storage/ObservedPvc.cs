@@ -1,3 +1,5 @@
+using RedisInfra.Components;
+
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>An existing PVC.</summary>
@@ -11,7 +13,7 @@ internal sealed record ObservedPvc(
     string Name, string StorageClass, bool IsBound, string Requested, string Capacity, bool IsResizePending = false,
     string Conditions = "")
 {
-    public bool RequestsAtLeast(string size) => StorageSize.Bytes(Requested) >= StorageSize.Bytes(size);
+    public bool RequestsAtLeast(string size) => Quantity.BytesOf(Requested) >= Quantity.BytesOf(size);
 
-    public bool HasAtLeast(string size) => StorageSize.Bytes(Capacity) >= StorageSize.Bytes(size);
+    public bool HasAtLeast(string size) => Quantity.BytesOf(Capacity) >= Quantity.BytesOf(size);
 }

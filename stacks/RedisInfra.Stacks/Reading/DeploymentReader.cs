@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Pulumi;
@@ -25,15 +26,14 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         [typeof(Input<string>)] = (group, key) => group.Text(key) is { } text ? (Input<string>)text : null,
         [typeof(Input<int>)] = (group, key) => group.Number(key) is { } number ? (Input<int>)number : null,
         [typeof(Input<TimeSpan>)] = (group, key) => group.Duration(key) is { } time ? (Input<TimeSpan>)time : null,
-        [typeof(Input<Quantity>)] = (group, key) => group.Amount(key) is { } amount ? (Input<Quantity>)amount : null,
         // Server-side apply takes ownership of every field that is set, so an empty map or list stays unset.
         [typeof(InputMap<string>)] = (group, key) =>
             group.Texts(key) is { IsEmpty: false } texts ? (InputMap<string>)texts : null,
         [typeof(InputList<string>)] = (group, key) =>
             group.TextList(key) is { IsEmpty: false } texts ? (InputList<string>)texts : null,
-        [typeof(IReadOnlyList<string>)] = (group, key) => group.TextList(key),
-        [typeof(IReadOnlyList<int>)] = (group, key) => group.NumberList(key),
-        [typeof(IReadOnlyDictionary<int, int>)] = (group, key) => group.Numbers(key),
+        [typeof(List<string>)] = (group, key) => group.TextList(key).ToList(),
+        [typeof(List<int>)] = (group, key) => group.NumberList(key).ToList(),
+        [typeof(Dictionary<int, int>)] = (group, key) => group.Numbers(key),
     };
 
     /// <summary>
@@ -139,11 +139,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
         if (KubernetesReader.Reads(type))
             return new KubernetesReader(ReadSimple, ReadInput).Read(type, group, key);
-        if (argument.GetCustomAttribute<ChoicesAttribute>() is { } choices)
-        {
-            var word = group.Word(key, choices.Words);
-            return word is null || type == typeof(string) ? word : (object)(Input<string>)word;
-        }
+        if (argument.IsDefined(typeof(AmountAttribute)))
+            return group.Amount(key) is { } amount ? (Input<string>)amount : null;
 
         // The configuration may have been encrypted, but it reaches a program as plain text, so the password is marked
         // as a secret again.
@@ -153,8 +150,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         switch (argument.Name)
         {
             // The key "snapshots" is true, false or the rules.
-            case nameof(RedisPersistence.Snapshots) when group.IsList(key): return true;
-            case nameof(RedisPersistence.SnapshotRules) when !group.IsList(key): return null;
+            case nameof(RedisPersistence.Snapshots) when group.HasItems(key): return true;
+            case nameof(RedisPersistence.SnapshotRules) when !group.HasItems(key): return null;
             case nameof(TwemproxyPoolArgs.Pools): return Pools(group.Group(key), name);
         }
 
@@ -205,11 +202,11 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// Reads a list; null if the file doesn't have the key. Components name an item by its first argument if that is a
     /// string, as in <c>Users["app"]</c>, or else by its index, as in <c>Clients[0]</c>.
     /// </summary>
-    private Array? List(Type type, ObjectReader group, string key, string name)
+    private IList? List(Type type, ObjectReader group, string key, string name)
     {
         if (!group.Has(key))
             return null;
-        var items = new List<object>();
+        var items = KubernetesReader.NewList(type);
         foreach (var entry in group.Groups(key))
         {
             if (Create(type, entry, entry.Path) is not { } item)
@@ -219,17 +216,15 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             _keys[$"{name}[{id}]"] = entry.Path[(deployment.Path.Length + 1)..];
         }
 
-        var list = Array.CreateInstance(type, items.Count);
-        items.ToArray().CopyTo(list, 0);
-        return list;
+        return items;
     }
 
-    private List<TwemproxyRingArgs> Pools(ObjectReader group, string name)
+    private List<TwemproxyServerPoolArgs> Pools(ObjectReader group, string name)
     {
-        var pools = new List<TwemproxyRingArgs>();
+        var pools = new List<TwemproxyServerPoolArgs>();
         foreach (var key in group.Keys.Order(StringComparer.Ordinal))
         {
-            var pool = new TwemproxyRingArgs { Name = key };
+            var pool = new TwemproxyServerPoolArgs { Name = key };
             Fill(pool, group.Group(key), $"{name}[\"{key}\"].");
             pools.Add(pool);
         }
@@ -263,9 +258,6 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
 
         // All kinds are read, so that the errors of a second kind are reported, too.
         var storages = named.Select(kind => Create(kinds[kind], group.Group(kind), name)).ToList();
-        // One rule checks the size of every storage, and names it Size.
-        if (named is ["ephemeral"])
-            _keys[$"{name}.Size"] = _keys[$"{name}.{nameof(RedisStorage.Ephemeral.SizeLimit)}"];
         return storages.FirstOrDefault(storage => storage is not null);
     }
 

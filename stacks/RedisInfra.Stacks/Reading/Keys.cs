@@ -38,8 +38,8 @@ internal static class Keys
     {
         [(typeof(RedisPodArgs), nameof(RedisPodArgs.UserId))] = "none",
         [(typeof(RedisSentinelArgs), nameof(RedisSentinelArgs.Proxy))] = "none",
-        [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Timeout))] = "none",
-        [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.HashTag))] = "",
+        [(typeof(TwemproxyServerPoolArgs), nameof(TwemproxyServerPoolArgs.Timeout))] = "none",
+        [(typeof(TwemproxyServerPoolArgs), nameof(TwemproxyServerPoolArgs.HashTag))] = "",
     };
 
     /// <summary>The arguments that have keys, in their order.</summary>
@@ -56,12 +56,11 @@ internal static class Keys
         s_nones.GetValueOrDefault((argument.DeclaringType!, argument.Name));
 
     /// <summary>
-    /// Whether the key must exist when its group does. The size of PVCs and the list of pools have defaults only in
-    /// programs, so a stack file must set them.
+    /// Whether the key must exist when its group does. The size of PVCs has a default only in programs.
     /// </summary>
     public static bool IsNeeded(PropertyInfo argument) =>
         argument.IsDefined(typeof(RequiredMemberAttribute))
-        || (argument.DeclaringType == typeof(RedisStorage.Claims) && argument.Name == nameof(RedisStorage.Claims.Size))
+        || (argument.DeclaringType == typeof(DataStorage.Claims) && argument.Name == nameof(DataStorage.Claims.Size))
         || argument.Name == nameof(TwemproxyPoolArgs.Pools)
         || argument.DeclaringType!.GetConstructors()
             .Any(constructor => constructor.GetParameters()
@@ -72,6 +71,8 @@ internal static class Keys
     {
         if (choice == typeof(TwemproxyHash))
             return [.. NutcrackerNames.Hashes.Select(hash => (hash.Word, (object)hash.Value))];
+        if (choice == typeof(RedisMaxMemoryPolicy))
+            return [.. Enum.GetValues<RedisMaxMemoryPolicy>().Select(policy => (policy.Word(), (object)policy))];
         if (choice == typeof(AofSync))
         {
             return
@@ -81,11 +82,12 @@ internal static class Keys
             ];
         }
 
-        var isOfKubernetes = choice == typeof(RedisServiceType);
         var words = new List<(string Word, object Value)>();
         foreach (var value in Enum.GetValues(choice))
         {
             var name = value.ToString()!;
+            var isOfKubernetes =
+                value is RedisServiceType or RedisIpFamilyPolicy or RedisImagePullPolicy or RedisRetentionPolicy;
             // Without an internal load balancer, the key is left out.
             if (value is not RedisInternalLoadBalancer.None)
                 words.Add((isOfKubernetes ? name : InCamelCase(name), value));
@@ -101,7 +103,8 @@ internal static class Keys
     private static bool HasKey(Type type, PropertyInfo property)
     {
         var isCluster = property.PropertyType == typeof(KubernetesAccessArgs);
-        var isPoolName = type == typeof(TwemproxyRingArgs) && property.Name == nameof(TwemproxyRingArgs.Name);
+        var isPoolName =
+            type == typeof(TwemproxyServerPoolArgs) && property.Name == nameof(TwemproxyServerPoolArgs.Name);
         return property.SetMethod is { IsPublic: true } && !isCluster && !isPoolName;
     }
 

@@ -41,10 +41,13 @@ internal sealed class KubernetesReader(
             : type.GetMethod("op_Implicit", [value.GetType()])!.Invoke(null, [value]);
     }
 
-    private Array List(Type type, IReadOnlyList<ObjectReader> entries)
+    public static IList NewList(Type item) => (IList)Activator.CreateInstance(typeof(List<>).MakeGenericType(item))!;
+
+    private IList List(Type type, IReadOnlyList<ObjectReader> entries)
     {
-        var list = Array.CreateInstance(type, entries.Count);
-        entries.Select(entry => Create(type, entry)).ToArray().CopyTo(list, 0);
+        var list = NewList(type);
+        foreach (var entry in entries)
+            list.Add(Create(type, entry));
         return list;
     }
 

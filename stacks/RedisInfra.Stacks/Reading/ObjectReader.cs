@@ -93,8 +93,9 @@ internal sealed class ObjectReader
     public bool Says(string key, string text) =>
         Find(key, out var value) && value.ValueKind == JsonValueKind.String && value.GetString() == text;
 
-    /// <summary>Whether a key's value is a list; other values can still be read by their type.</summary>
-    public bool IsList(string key) => Find(key, out var value) && value.ValueKind == JsonValueKind.Array;
+    /// <summary>Whether a key's value is a list with items; other values can still be read by their type.</summary>
+    public bool HasItems(string key) =>
+        Find(key, out var value) && value.ValueKind == JsonValueKind.Array && value.GetArrayLength() > 0;
 
     /// <summary>Whether a key's value is a number; other values can still be read by their type.</summary>
     public bool IsNumber(string key) => Find(key, out var value) && value.ValueKind == JsonValueKind.Number;
@@ -119,17 +120,8 @@ internal sealed class ObjectReader
         return null;
     }
 
-    public Quantity? Amount(string key)
-    {
-        if (!Find(key, out var value))
-            return null;
-        if (Quantity.TryParse(Unquoted(value), out var quantity) && quantity.Value > 0)
-            return quantity;
-        Findings.AddMalformed(
-            PathOf(key), Unquoted(value), "a positive amount with its unit",
-            "Write bytes like 512Mi or 1Gi, and cores like 250m or \"1.5\".");
-        return null;
-    }
+    /// <summary>A quantity as it was written, with or without quotes. The component checks it.</summary>
+    public string? Amount(string key) => Find(key, out var value) ? Unquoted(value) : null;
 
     public TimeSpan? Duration(string key)
     {
@@ -187,7 +179,7 @@ internal sealed class ObjectReader
     }
 
     /// <summary>Reads a map from numbers to numbers.</summary>
-    public IReadOnlyDictionary<int, int> Numbers(string key)
+    public Dictionary<int, int> Numbers(string key)
     {
         var numbers = new Dictionary<int, int>();
         var group = Group(key);

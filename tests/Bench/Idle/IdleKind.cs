@@ -19,7 +19,7 @@ internal sealed record IdleKind(string Name, string Deployment, string Probe = "
             """),
         new(TcpProbes, "", "tcpSocket: { port: 6379 }"),
         new("cluster", $"topology: cluster, shards: 3, replicasPerShard: 1, {Small}"),
-        new("sentinel", $"topology: sentinel, replicasPerShard: 2, sentinels: 3, {Small}"),
+        new("sentinel", $"topology: sentinel, replicas: 2, sentinels: 3, {Small}"),
         new("standalone", $"topology: standalone, {Small}"),
         new("twemproxy", $"topology: twemproxy, proxy: {{ replicas: 2 }}, pools: {{ a: {{ shards: 4, {Small} }} }}"),
         new("zookeeper", $"topology: zookeeper, servers: 3, {Small.Replace("128Mi", "256Mi")}"),

@@ -14,7 +14,7 @@ namespace Kubernetes.Tests.Backups;
 public sealed class BackupJourney(Journey.State state) : Journey(state)
 {
     private const string Page = "docs/how-to/restore.md";
-    private const string Encrypted = "encryptionSecret: backup-key";
+    private const string Encrypted = "encryptionSecretName: backup-key";
     private const string DeletedClaims = "storage: { claims: { size: 100Mi, retentionPolicy: Delete } }";
     private const int AlphaPort = 22121;
     private const int BetaPort = 22122;
@@ -182,7 +182,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         var page = await PrepareNamespaceAsync(other, await Project.SecretAsync("backup-key", "key"));
         other.WriteDeployment("orders", $$"""
             {{LinesOf("sentinel")}}
-            replicasPerShard: 1
+            replicas: 1
             proxy: none
             tls: {}
             restore: { from: {{Bucket.Target}}, {{Encrypted}}, backup: latest }
@@ -258,7 +258,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
         Project.Set("moving.backups", $"{{ to: {export}, {s_never} }}");
         Project.Set("cache", $$"""
             topology: twemproxy
-            faultTolerance: none
+            placement: { faultTolerance: none }
             clients: [ { cidr: 10.250.0.0/24 } ]
             proxy: { replicas: 1, {{Small}} }
             backups: { to: {{export}}, {{s_never}} }

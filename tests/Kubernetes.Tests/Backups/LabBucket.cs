@@ -17,7 +17,7 @@ internal sealed class LabBucket : IAsyncDisposable
 
     /// <summary>The bucket in a stack file.</summary>
     public string Target =>
-        $"{{ s3: {{ bucket: backups, endpoint: 'https://{_address}', secret: s3-login, caSecret: s3-ca }} }}";
+        $"{{ s3: {{ bucket: backups, endpoint: 'https://{_address}', secretName: s3-login, caSecretName: s3-ca }} }}";
 
     /// <summary>The folder on this machine with the backups of the deployment "orders".</summary>
     public string Folder => $"{_root}/backups/orders";

@@ -99,9 +99,9 @@ public class DrillJourney(Journey.State state) : Journey(state)
         resources: { cpu: 20m, memory: 128Mi }
         storage: { claims: { size: 300Mi, storageClass: lab-disk } }
         config: { maxclients: "60" }
-        tls: { secret: company-{{name}} }
+        tls: { secretName: company-{{name}} }
         backups: { to: { claim: { name: backups-{{name}} } }, schedule: {{BackupLab.InTwelveHours}} }
-        {{(name == "sentinel" ? "replicasPerShard: 1\nproxy: { replicas: 1 }" : "")}}
+        {{(name == "sentinel" ? "replicas: 1\nproxy: { replicas: 1 }" : "")}}
         """;
 
     private async Task RunPipelineAsync()

@@ -83,7 +83,7 @@ public sealed class ClientBench : ProjectFixture
 
         if (_shape.Shards is { } shards)
             await GrowAndShrinkAsync("shards", "shards", shards);
-        await GrowAndShrinkAsync("replicas", "replicasPerShard", 1);
+        await GrowAndShrinkAsync("replicas", _shape.Shards is null ? "replicas" : "replicasPerShard", 1);
         await MeasureAsync("backup", () => SucceedAsync("backup run"));
     }
 
@@ -221,7 +221,7 @@ public sealed class ClientBench : ProjectFixture
         {
             "cluster" => new($"{LinesOf(topology)}\nusers: [ {{ name: app }} ]", ["cluster"], Shards: 3),
             "sentinel" => new(
-                $"{LinesOf(topology)}\n{Proxies}\nreplicasPerShard: 1\nusers: [ {{ name: app }} ]\n"
+                $"{LinesOf(topology)}\n{Proxies}\nreplicas: 1\nusers: [ {{ name: app }} ]\n"
                 + "sentinelUsers: [ { name: app } ]",
                 ["one", "sentinels"], Shards: null),
             _ => new(

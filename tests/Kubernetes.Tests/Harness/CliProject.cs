@@ -61,12 +61,6 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// </summary>
     public string? FaultTolerance { get; set; } = "none";
 
-    /// <summary>
-    /// Whether the clusters of the next stack file spread their masters, as they do by default. Any member of a shard
-    /// may then be its master: ask <see cref="LiveCluster.ShardAsync"/>.
-    /// </summary>
-    public bool SpreadsMasters { get; set; } = true;
-
     public static async Task<CliProject> CreateAsync()
     {
         var project = new CliProject();
@@ -131,7 +125,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     {
         var file = Path.Combine(ExampleFolder(), $"Pulumi.{id}.yaml");
         var text = SizeOfClaims().Replace(File.ReadAllText(file), "size: 100Mi");
-        text = OwnNamespace().Replace(text, "");
+        text = NamespaceOrPlacement().Replace(text, "");
         foreach (var (old, other) in changes)
         {
             Assert.Contains(old, text, StringComparison.Ordinal);
@@ -278,16 +272,10 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <summary>Adds the settings for placement, and allows this machine and the client outside to connect.</summary>
     private void Save(string text)
     {
-        if (FaultTolerance is not null && !text.Contains("faultTolerance:", StringComparison.Ordinal))
+        if (FaultTolerance is not null && !text.Contains("placement:", StringComparison.Ordinal))
         {
-            text = BlockWithSeveralPods().Replace(text, $"$0\n$1faultTolerance: {FaultTolerance}");
-            text = FlowWithSeveralPods().Replace(text, $"$0 faultTolerance: {FaultTolerance},");
-        }
-
-        if (!SpreadsMasters && !text.Contains("spreadMasters:", StringComparison.Ordinal))
-        {
-            text = BlockOfCluster().Replace(text, "$0\n$1spreadMasters: false");
-            text = text.Replace("topology: cluster,", "topology: cluster, spreadMasters: false,");
+            text = BlockWithSeveralPods().Replace(text, $"$0\n$1placement: {{ faultTolerance: {FaultTolerance} }}");
+            text = FlowWithSeveralPods().Replace(text, $"$0 placement: {{ faultTolerance: {FaultTolerance} }},");
         }
 
         File.WriteAllText(StackFile, LineOfTopology().Replace(text, "$0\n$1clients: [ { cidr: 10.250.0.0/24 } ]"));
@@ -299,17 +287,14 @@ internal sealed partial class CliProject : IAsyncDisposable
     [GeneratedRegex("^( +)topology: .*$", RegexOptions.Multiline)]
     private static partial Regex LineOfTopology();
 
-    [GeneratedRegex("^( +)topology: cluster$", RegexOptions.Multiline)]
-    private static partial Regex BlockOfCluster();
-
     [GeneratedRegex("^( +)topology: (?:cluster|sentinel|twemproxy|zookeeper)$", RegexOptions.Multiline)]
     private static partial Regex BlockWithSeveralPods();
 
     [GeneratedRegex("topology: (?:cluster|sentinel|twemproxy|zookeeper),")]
     private static partial Regex FlowWithSeveralPods();
 
-    [GeneratedRegex(@"^ +(?:namespace|createNamespace): .*\n", RegexOptions.Multiline)]
-    private static partial Regex OwnNamespace();
+    [GeneratedRegex(@"^ +(?:namespace|createNamespace|placement): .*\n", RegexOptions.Multiline)]
+    private static partial Regex NamespaceOrPlacement();
 
     [GeneratedRegex(@"size: \d+Gi")]
     private static partial Regex SizeOfClaims();

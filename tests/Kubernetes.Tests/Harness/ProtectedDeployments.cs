@@ -24,8 +24,8 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                 shards: { topology: cluster, replicasPerShard: 0, {{InPods}}, resources: {{Small}} }
                 set:
                   topology: sentinel
-                  faultTolerance: none
-                  replicasPerShard: 1
+                  placement: { faultTolerance: none }
+                  replicas: 1
                   clients: [ { namespace: {{Network.Far.Name}}, podLabels: { role: client } } ]
                   {{InPods}}
                   resources: {{Small}}
@@ -40,7 +40,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                   resources: {{Small}}
                 pool:
                   topology: twemproxy
-                  faultTolerance: none
+                  placement: { faultTolerance: none }
                   proxy: { replicas: 1, resources: {{Small}} }
                   pools:
                     main: { shards: 1, {{InPods}}, resources: {{Small}} }

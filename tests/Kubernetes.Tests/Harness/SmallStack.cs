@@ -12,7 +12,7 @@ internal sealed class SmallStack(CliProject project, params string[] topologies)
     {
         "twemproxy" => $"topology: {name}\npools: {{ main: {{ port: {PoolPort}, shards: 2, {Small}, {Claims} }} }}",
         "zookeeper" => $"topology: {name}\n{Claims}\nresources: {{ cpu: 10m, memory: 256Mi }}",
-        "sentinel" => $"{LinesOf(name)}\nreplicasPerShard: 1",
+        "sentinel" => $"{LinesOf(name)}\nreplicas: 1",
         "cluster" => $"{LinesOf(name)}\nreplicasPerShard: 0",
         _ => LinesOf(name),
     })));

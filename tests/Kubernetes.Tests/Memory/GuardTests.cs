@@ -43,7 +43,7 @@ public sealed class GuardTests(ITestOutputHelper output)
         project.WriteDeployment(Name, $$"""
             topology: sentinel
             engine: {{engine}}
-            replicasPerShard: 1
+            replicas: 1
             monitoring: {}
             metricsClients: [ { cidr: 0.0.0.0/0 } ]
             maxMemoryPolicy: allkeys-lru

@@ -102,7 +102,8 @@ public sealed class ServingBench : ProjectFixture
 
     private static string Lines(string topology, string engine, string memory)
     {
-        var servers = $"replicasPerShard: 1, {Cache}, {memory}";
+        var replicas = topology == "sentinel" ? "replicas" : "replicasPerShard";
+        var servers = $"{replicas}: 1, {Cache}, {memory}";
         var pools = $"pools: {{ main: {{ shards: 1, port: {StressedServer.Port}, {servers} }} }}";
         var shape = topology == "twemproxy" ? pools : servers;
         var backups = $"backups: {{ to: {{ claim: {{ name: backups }} }}, schedule: {BackupLab.InTwelveHours} }}";

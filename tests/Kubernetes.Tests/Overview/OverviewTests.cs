@@ -86,7 +86,7 @@ public sealed class OverviewTests : ProjectFixture
           {{Storage}}
         sessions:
           topology: sentinel
-          replicasPerShard: {{(isGrown ? 2 : 1)}}
+          replicas: {{(isGrown ? 2 : 1)}}
           tls: {}
           monitoring: {}
           {{settings}}

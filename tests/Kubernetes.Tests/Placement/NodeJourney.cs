@@ -311,7 +311,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
     {
         // Four masters can't be safe on three nodes. With the new one on the dying node, nobody would be elected.
         Project.Set("orders.shards", "4");
-        Project.Set("orders.faultTolerance", "none");
+        Project.Set("orders.placement.faultTolerance", "none");
         var node = NodeOf(source);
         await node.CordonAsync();
         await using var run = Project.Start("up", "--yes", "--skip-preview");

@@ -32,7 +32,7 @@ public sealed class ManagedClusterJourney(Journey.State state) : Journey(state)
     public async Task Up_Scales_KeepsTheKeys()
     {
         Project.Set("cluster.shards", "4");
-        Project.Set("sentinel.replicasPerShard", "2");
+        Project.Set("sentinel.replicas", "2");
 
         (await Project.RunAsync("up", "--yes")).Succeeded();
 

@@ -11,7 +11,7 @@ public sealed class RefusalTests : ProjectFixture
         Project.WriteDeployment("orders", $$"""
             topology: cluster
             replicasPerShard: 3
-            spread: required
+            placement: { spread: required, faultTolerance: none }
             storage: { claims: { size: 1Gi, storageClass: fast-ssd } }
             clusterDomain: other.example
             service: { type: NodePort, nodePort: {{port}} }

@@ -22,7 +22,7 @@ public sealed class ChangeTests : ClusterTrial
         return ThroughAsync("change: memory and placement, with TLS", 0, async () =>
         {
             Project.Set("orders.resources.memory", "160Mi");
-            Project.Set("orders.topologyKey", "topology.kubernetes.io/zone");
+            Project.Set("orders.placement.topologyKey", "topology.kubernetes.io/zone");
             (await Project.UpAsync()).Succeeded().Says("6 pods restarted");
         });
     }

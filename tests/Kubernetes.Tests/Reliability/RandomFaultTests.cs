@@ -13,9 +13,9 @@ public sealed class RandomFaultTests : ClusterTrial
     {
         var random = new Random(20);
         // The faults leave the masters anywhere, and the preview at the end must not plan switchovers for that.
-        Project.SpreadsMasters = false;
+        Project.Write("placement: { faultTolerance: none, spreadMasters: false }", claims: Disks);
         // With the default, a fault would end before a replica takes over.
-        Project.Write("nodeTimeout: 5s", claims: Disks);
+        Project.Set("orders.nodeTimeout", "5s");
         await ThroughAsync("fault: a random one every 20 s, for 30 min", Faults * NotReplicated, async () =>
         {
             for (var number = 0; number < Faults; number++)

@@ -52,7 +52,7 @@ public sealed class CredentialChangeTests : ProjectFixture
             ("orders", LinesOf("cluster")),
             ("alone", LinesOf("standalone")),
             ("pool", $"topology: twemproxy\npools: {{ a: {{ shards: 1, {Small}, {Claims} }} }}"),
-            ("set", $"{LinesOf("sentinel")}\nreplicasPerShard: 1\nproxy: none\nmasterName: mymaster"));
+            ("set", $"{LinesOf("sentinel")}\nreplicas: 1\nproxy: none\nmasterName: mymaster"));
         Project.Set("pool.proxy", $"{{ replicas: 1, {Small} }}");
         Project.Set("set.users", "[ { name: reader, rules: '~* +@read' } ]");
         SetEverywhere("allowWeakPasswords", "true");

@@ -100,7 +100,8 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         string[] changed = ["devops", "files", "cache", "bare"];
         var oldUids = await UidsAsync(changed);
 
-        Project.Set("cache.allowDataLoss", (await Project.RunAsync("preview")).Refused("RI4805 ").Consent);
+        var consent = (await Project.RunAsync("preview")).Refused("RI4805 ").Consent;
+        Project.Set("cache.allowDataLoss", $"[{consent}]");
         (await Project.UpAsync()).Succeeded();
 
         await HaveKeysAsync(changed);
@@ -122,7 +123,7 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         var refusal = (await Project.UpAsync()).Failed("RI4813 ", "tcp-backlog many", "No pod was restarted");
         Assert.Equal(starts, await Project.PodStartsAsync());
 
-        Project.Set("cache.allowDataLoss", refusal.Consent);
+        Project.Set("cache.allowDataLoss", $"[{refusal.Consent}]");
         (await Project.UpAsync()).Failed("RI4670 ", "tcp-backlog");
 
         await File.WriteAllTextAsync(Project.StackFile, stackFile);
@@ -184,7 +185,7 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         var comment = Path.Combine(Project.Folder, "comment.md");
         var consent = (await Project.RunAsync("preview", "--markdown", comment)).Refused("RI4801 ").Consent;
         Assert.Contains(consent, await File.ReadAllTextAsync(comment));
-        Project.Set("scratch.allowDataLoss", consent);
+        Project.Set("scratch.allowDataLoss", $"[{consent}]");
         (await Project.UpAsync()).Succeeded().Says("1 pod restarted");
 
         var service = (await Project.GetAsync("Service", "cache"))!;
@@ -278,7 +279,7 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         twin.Set("files.storage.nfs.path", $"/export/{Project.Namespace}/moved");
         var refusal = (await twin.UpAsync()).Failed("RI4830 ");
         Assert.Empty(await twin.ListAsync("StatefulSet", apiVersion: "apps/v1"));
-        twin.Set("files.allowDataLoss", Regex.Match(refusal.Output, "adopt-[0-9a-f]{8}").Value);
+        twin.Set("files.allowDataLoss", $"[{Regex.Match(refusal.Output, "adopt-[0-9a-f]{8}").Value}]");
         (await twin.UpAsync()).Succeeded();
 
         await using var client = await twin.ConnectAsync("files", Port);

@@ -31,7 +31,7 @@ public sealed class KeptDataJourney(Journey.State state) : Journey(state)
               topology: sentinel
               {{BusyBox}}
               proxy: { {{BusyBox}}, {{Small}} }
-              replicasPerShard: 1
+              replicas: 1
               sentinelResources: { cpu: 10m, memory: 48Mi }
               {{Small}}
               {{Claims}}

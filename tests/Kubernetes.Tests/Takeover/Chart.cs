@@ -17,7 +17,7 @@ internal sealed record Chart(string Folder, string Servers, params string[] Alia
     private static readonly Chart s_replication =
         new("redis", "helm.sh/chart=redis-1.0.0", "shop-redis-master", "shop-redis-replicas");
 
-    private static readonly (string, string?)[] s_standalone = [("topology", "standalone"), ("replicasPerShard", null)];
+    private static readonly (string, string?)[] s_standalone = [("topology", "standalone"), ("replicas", null)];
 
     public static Chart SingleServer { get; } =
         s_replication with { Values = ["replicas=0"], Aliases = ["shop-redis-master"] };
@@ -41,7 +41,7 @@ internal sealed record Chart(string Folder, string Servers, params string[] Alia
             Settings =
             [
                 .. s_standalone,
-                ("tls.secret", Certificate),
+                ("tls.secretName", Certificate),
                 ("users", $"[ {{ name: app, rules: '{UserRules}', password: {UserPassword} }} ]"),
             ],
         },
@@ -50,7 +50,7 @@ internal sealed record Chart(string Folder, string Servers, params string[] Alia
             // ioredis also asks the old replicas for the slots.
             Values = ["replicasPerShard=1"],
             IsCluster = true,
-            Settings = [("shards", "4"), ("replicasPerShard", "0"), ("faultTolerance", "none")],
+            Settings = [("shards", "4"), ("replicasPerShard", "0"), ("placement.faultTolerance", "none")],
         },
         ["redis-ha"] = new("redis-ha", "app=redis-ha", "shop-redis-ha-haproxy")
         {
@@ -83,7 +83,7 @@ internal sealed record Chart(string Folder, string Servers, params string[] Alia
 
     public bool HasTls => Values.Contains("tls=true");
 
-    /// <summary>The Service that <c>takeOver</c> names.</summary>
+    /// <summary>The Service that <c>takeover</c> names.</summary>
     public string Source => HeadlessSource ?? Aliases[0];
 
     /// <summary>The Service of the servers, if the clients' Service leads to proxies.</summary>

@@ -44,7 +44,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
         var inspection = await InspectAsync();
         project.Set("orders.clients", "[ cidr: 10.250.0.0/24, podLabels: { app.kubernetes.io/name: application } ]");
         project.Set("orders.resources.cpu", "20m");
-        project.Set("orders.takeOver.maxPause", Writers.MaxPause);
+        project.Set("orders.takeover.maxPause", Writers.MaxPause);
         foreach (var (path, value) in chart.Settings)
             project.Set($"orders.{path}", value);
         return inspection;
@@ -73,7 +73,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
     /// <summary>Starts the takeover, and kills all its processes some time after its record is as expected.</summary>
     public async Task KillUpAsync(Func<TakeoverRecord?, bool> isReached, TimeSpan delay = default)
     {
-        project.Set("orders.takeOver.rehearse", null);
+        project.Set("orders.takeover.rehearse", null);
         await using var run = project.Start("up", "--yes", "--skip-preview");
         await Poll.UntilAsync(
             async () => run.HasExited || isReached(await RecordAsync()), CliProject.Limit, () => run.Text);
@@ -89,7 +89,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
         if (_rolesAtSwitch is not null)
             return;
 
-        project.Set("orders.takeOver.rehearse", null);
+        project.Set("orders.takeover.rehearse", null);
         // A Sentinel that reaches its own pod through a Service has the address of the node, which is no server.
         Assert.DoesNotContain("can't be asked", (await UpAsync()).Output);
         await OnlyNewServersServeAsync();
@@ -164,7 +164,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
         await using var writers = await StartWritersAsync();
         string[] consent = (await RecordAsync())!.WasWritableAgain ? ["--accept-data-loss"] : [];
         (await project.RunAsync("takeover finish", ["orders", "--yes", .. consent])).Succeeded();
-        Assert.DoesNotMatch($"takeOver:|passwordSecret:|{Chart.Password}", File.ReadAllText(project.StackFile));
+        Assert.DoesNotMatch($"takeover:|passwordSecret:|{Chart.Password}", File.ReadAllText(project.StackFile));
         (await project.UpAsync()).Succeeded();
 
         await OnlyRemainAsync([.. kept, .. chart.Aliases.Select(alias => $"Service/{alias}")]);

@@ -28,7 +28,7 @@ public sealed class OwnDeploymentTests : ProjectFixture
     public async Task Up_OtherTopologies_ClientsKeepTheirServices()
     {
         var cluster = $"{LinesOf("cluster")}\nreplicasPerShard: 0";
-        var set = $"{LinesOf("sentinel")}\nreplicasPerShard: 1";
+        var set = $"{LinesOf("sentinel")}\nreplicas: 1";
 
         await ReplaceAsync(new("cluster", cluster, cluster), new("server", s_server, set), new("set", set, s_server));
     }
@@ -60,7 +60,7 @@ public sealed class OwnDeploymentTests : ProjectFixture
         foreach (var move in moves)
         {
             Project.Set(move.Name, null);
-            Project.Set($"{move.NewName}.takeOver", null);
+            Project.Set($"{move.NewName}.takeover", null);
         }
 
         (await Project.UpAsync()).Succeeded();
@@ -89,14 +89,14 @@ public sealed class OwnDeploymentTests : ProjectFixture
     private void DeclareTakeover(Move move)
     {
         Project.Set($"{move.Name}.keepServices", "true");
-        Project.Set($"{move.NewName}.aliases", $"[ {Project.Namespace}/{move.Name} ]");
-        Project.Set($"{move.NewName}.takeOver", $"""
+        Project.Set($"{move.NewName}.serviceAliases", $"[ {Project.Namespace}/{move.Name} ]");
+        Project.Set($"{move.NewName}.takeover", $"""
             deployment: {move.Name}
             namespace: {Project.Namespace}
             maxPause: {Writers.MaxPause}
             """);
         if (move.NewPlace is not null)
-            Project.Set($"{move.NewName}.takeOver.allowClientChanges", "true");
+            Project.Set($"{move.NewName}.takeover.allowClientChanges", "true");
     }
 
     /// <summary>An old deployment's name and lines, and the lines of its successor.</summary>

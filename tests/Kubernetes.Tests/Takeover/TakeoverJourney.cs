@@ -60,7 +60,7 @@ public sealed class TakeoverJourney(Journey.State state) : Journey(state)
         await Takeover.Old.WorkAsync();
 
         var codes = Regex.Matches(refusal.Output, "change-[0-9a-f]{8}").Select(code => code.Value).Distinct();
-        Project.Set("orders.allowDataLoss", string.Join(',', codes));
+        Project.Set("orders.allowDataLoss", $"[{string.Join(',', codes)}]");
         (await Project.UpAsync()).Succeeded().Says("RI8018");
         await Takeover.OnlyNewServersServeAsync();
         (await Project.RunAsync("takeover finish", "orders", "--yes")).Refused("--accept-data-loss");

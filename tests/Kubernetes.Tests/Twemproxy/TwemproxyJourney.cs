@@ -87,7 +87,7 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
         Project.Set($"{Pool}.shards", "6");
         var refusal = (await Project.UpAsync()).Failed("RI3442 ", "\"twice\"");
         Assert.Equal(4, (await Project.ListAsync("Pod", ShardLabel)).Count);
-        Project.Set($"{Pool}.allowDataLoss", refusal.Consent);
+        Project.Set($"{Pool}.allowDataLoss", $"[{refusal.Consent}]");
         (await Project.RunAsync("preview", "--fail-on", "data-loss")).Refused("up deletes the misplaced keys");
 
         await InterruptUpAsync("sessions-alpha-4", "sessions-alpha-5");

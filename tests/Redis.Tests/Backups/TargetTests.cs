@@ -129,7 +129,7 @@ public sealed class TargetTests : BackupTest
         pod.Encrypt("a key");
         await servers.SendAsync(0, "SET a 1");
         foreach (var command in new[] { CheckCommand, RunCommand, ListCommand, $"{SendCommand} digest" })
-            await pod.FailsAsync(command, "RI7090 .* backups.to.s3.caSecret", LogLine.Unreachable);
+            await pod.FailsAsync(command, "RI7090 .* backups.to.s3.caSecretName", LogLine.Unreachable);
 
         pod.Environment["SSL_CERT_FILE"] = $"{pod.Folder}/ca.pem";
         await pod.SucceedsAsync(CheckCommand);

@@ -56,7 +56,7 @@ public sealed class RestoreTests : IDisposable
     public async Task AppendOnly_Killed_LosesAtMostWhatIsStated(string name, int seconds)
     {
         var persistence = s_all[name];
-        var stated = DataLoss.From(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
+        var stated = DataLoss.From(new DataStorage.Claims(), persistence).WhenKilled!.Value;
         await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);

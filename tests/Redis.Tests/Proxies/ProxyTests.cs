@@ -41,7 +41,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
         var rings =
             from hash in Enum.GetValues<TwemproxyHash>()
             from distribution in Enum.GetValues<TwemproxyDistribution>()
-            select new TwemproxyRingArgs
+            select new TwemproxyServerPoolArgs
             {
                 Name = $"p{(int)hash}x{(int)distribution}",
                 Port = FreePorts.Next(),
@@ -98,7 +98,8 @@ public sealed partial class ProxyTests : IAsyncLifetime
     {
         await StartShardsAsync(1);
         var (args, port) = (Args(), FreePorts.Next());
-        var beta = new TwemproxyRingArgs { Name = "beta", Port = port, Shards = 1, Timeout = args.Pools[0].Timeout };
+        var beta =
+            new TwemproxyServerPoolArgs { Name = "beta", Port = port, Shards = 1, Timeout = args.Pools[0].Timeout };
         await StartAsync(new TwemproxyPoolArgs { Pools = [args.Pools[0], beta] });
 
         Assert.Equal("OK", await CliAsync("SET", "a", "1"));
@@ -117,28 +118,6 @@ public sealed partial class ProxyTests : IAsyncLifetime
         _servers[0].Continue();
 
         Assert.Contains("timed out", answer);
-    }
-
-    /// <summary>The table that previews warn by is what nutcracker does with each command of Redis.</summary>
-    [Fact]
-    public async Task ProxyCommands_EachCommandOfRedis_IsWhatNutcrackerDoes()
-    {
-        await StartShardsAsync(1);
-        await StartAsync(Args());
-        string[] commands = [.. (await RedisCli.RunAsync(
-                _deadline.Token, "-p", $"{_servers[0].Port}", "--pass", Password, "--no-auth-warning", "COMMAND",
-                "LIST"))
-            .ToUpperInvariant().Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(name => !name.Contains('|'))];
-        Assert.Contains("GET", commands);
-
-        foreach (var command in commands)
-            await SendAsync(command);
-
-        string[] refused = [.. commands.Where(command => !ProxyCommands.CanDo(command))
-            // It knows that one, but there is no other database to move a key to.
-            .Except(["MOVE"])];
-        await _pod.UntilAsync(() => Task.FromResult(Refusals().IsSupersetOf(refused)), Token);
-        Assert.Equal(refused.Order(), Refusals().Order());
     }
 
     /// <summary>A proxy with an old configuration serves what the shards say, and nothing while they say so.</summary>
@@ -215,16 +194,12 @@ public sealed partial class ProxyTests : IAsyncLifetime
     private async Task<string> ShardAsync(int shard, params string[] words) => (await RedisCli.RunAsync(_deadline.Token,
         ["-p", $"{_servers[shard].Port}", "--pass", Password, "--no-auth-warning", .. words])).Trim();
 
-    private HashSet<string> Refusals() => [.. _pod.Log.Split('\n')
-        .Where(line => line.Contains("unsupported command"))
-        .Select(line => line.Split('\'')[1].ToUpperInvariant())];
-
     /// <summary>With a timeout that no shard misses only because the machine is busy.</summary>
     private TwemproxyPoolArgs Args(TimeSpan? timeout = null) => new()
     {
         Pools =
         [
-            new TwemproxyRingArgs
+            new TwemproxyServerPoolArgs
             {
                 Name = "alpha", Port = _port, Shards = Math.Max(1, _servers.Count),
                 Timeout = timeout ?? TimeSpan.FromSeconds(10),
@@ -290,24 +265,4 @@ public sealed partial class ProxyTests : IAsyncLifetime
 
     private async Task<string> CliWithAsync(string password, params string[] command) => (await RedisCli.RunAsync(
         _deadline.Token, ["-p", $"{_port}", "--pass", password, "--no-auth-warning", .. command])).Trim();
-
-    /// <summary>The command with one key. A connection of its own: nutcracker closes that of a command that it refuses.
-    /// </summary>
-    private async Task SendAsync(string command)
-    {
-        using var client = new TcpClient();
-        await client.ConnectAsync("127.0.0.1", _port, _deadline.Token);
-        var request = $"*2\r\n${command.Length}\r\n{command}\r\n$1\r\nk\r\n";
-        await client.GetStream().WriteAsync(System.Text.Encoding.ASCII.GetBytes(request), _deadline.Token);
-        using var wait = CancellationTokenSource.CreateLinkedTokenSource(_deadline.Token);
-        wait.CancelAfter(TimeSpan.FromMilliseconds(500));
-        try
-        {
-            _ = await client.Client.ReceiveAsync(new byte[4096], wait.Token);
-        }
-        catch (Exception closed) when (closed is SocketException or OperationCanceledException)
-        {
-            // Closed, as it does, or it waits for more words. What it says of the command is in its log.
-        }
-    }
 }

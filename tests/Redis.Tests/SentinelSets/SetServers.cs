@@ -61,7 +61,7 @@ internal sealed class SetServers : IAsyncDisposable
     /// <param name="directives">More lines for its configuration.</param>
     public Task StartAsync(LocalPod pod, string directives = "") => pod.CreateAsync(
         directives + (pod.Kind == ServerKind.Member
-            ? SentinelConfigs.Member(new RedisStorage.Claims(), Persistence, pod.Values)
+            ? SentinelConfigs.Member(new DataStorage.Claims(), Persistence, pod.Values)
             : SentinelConfigs.Sentinel(Name, 2, DownAfter, TimeSpan.FromSeconds(20))),
         Deadline);
 

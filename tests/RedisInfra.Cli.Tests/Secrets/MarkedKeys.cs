@@ -28,7 +28,7 @@ internal static class MarkedKeys
     {
         var keys = new JsonObject();
         // A takeover needs a running source, so its own tests look for its passwords.
-        foreach (var argument in Keys.ArgumentsOf(args).Where(argument => argument.Name != "TakeOver"))
+        foreach (var argument in Keys.ArgumentsOf(args).Where(argument => argument.Name != "Takeover"))
         {
             var (key, type) = (Keys.NameOf(argument), argument.PropertyType);
             var item = type.IsGenericType ? type.GetGenericArguments()[0] : type;

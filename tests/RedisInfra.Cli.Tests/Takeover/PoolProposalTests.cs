@@ -151,7 +151,7 @@ public class PoolProposalTests
     }
 
     /// <summary>Reads and validates a stack file as the program does.</summary>
-    private static async Task<TwemproxyRingArgs> ReadAsync(string stackFile)
+    private static async Task<TwemproxyServerPoolArgs> ReadAsync(string stackFile)
     {
         var yaml = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build();
         var json = new SerializerBuilder().JsonCompatible().Build().Serialize(yaml.Deserialize<object>(stackFile));

@@ -22,14 +22,14 @@ public class ProposalTests
               topology: sentinel
               namespace: "shop"
               masterName: "mymaster"
-              replicasPerShard: 1
+              replicas: 1
               resources: { memory: 512Mi }
               storage: { claims: { size: 8Gi } }
               maxMemoryPolicy: "allkeys-lru"
               passwordSecret: { name: shop-redis, key: redis-password }
               allowWeakPasswords: true
-              aliases: ["shop-redis"]
-              takeOver:
+              serviceAliases: ["shop-redis"]
+              takeover:
                 service: "shop-redis"
                 rehearse: true
 
@@ -43,14 +43,14 @@ public class ProposalTests
         {
             Namespace = "shop",
             MasterName = "mymaster",
-            ReplicasPerShard = 1,
-            Resources = new() { Memory = Quantity.Mebibytes(512) },
-            Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(8) },
-            MaxMemoryPolicy = "allkeys-lru",
+            Replicas = 1,
+            Resources = new() { Memory = "512Mi" },
+            Storage = new DataStorage.Claims { Size = "8Gi" },
+            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
             Password = new Config().RequireSecret("redisPassword"),
             AllowWeakPasswords = true,
-            Aliases = ["shop-redis"],
-            TakeOver = new()
+            ServiceAliases = { "shop-redis" },
+            Takeover = new()
             {
                 Service = "shop-redis",
                 Rehearse = true,

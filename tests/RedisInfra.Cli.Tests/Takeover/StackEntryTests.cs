@@ -14,9 +14,9 @@ public class StackEntryTests
               redis-infra:redis:
                 orders:
                   passwordSecret: { name: old, key: password }
-                  aliases: [ old ]
-                  tls: { secret: certificate }
-                  takeOver: { tlsSecret: old-ca }
+                  serviceAliases: [ old ]
+                  tls: { secretName: certificate }
+                  takeover: { tlsSecretName: old-ca }
                 carts: { passwordSecret: { name: shared } }
             """));
 

@@ -17,13 +17,13 @@ public sealed class ArgsTests
     /// <summary>Those that a restore has, too.</summary>
     private static Dictionary<string, Action<RedisJobArgs>> OfJobs { get; } = new()
     {
-        ["EncryptionSecret"] = args => args.EncryptionSecret = "backup-key",
+        ["EncryptionSecretName"] = args => args.EncryptionSecretName = "backup-key",
         ["ServiceAccountAnnotations"] = args => args.ServiceAccountAnnotations = new() { ["a"] = "b" },
         ["Timeout"] = args => args.Timeout = TimeSpan.FromHours(1),
-        ["ScratchSize"] = args => args.ScratchSize = Quantity.Gibibytes(9),
-        ["ScratchLimit"] = args => args.ScratchLimit = Quantity.Gibibytes(9),
+        ["ScratchSize"] = args => args.ScratchSize = "9Gi",
+        ["ScratchLimit"] = args => args.ScratchLimit = "9Gi",
         ["ScratchStorageClass"] = args =>
-            (args.ScratchSize, args.ScratchStorageClass) = (Quantity.Gibibytes(9), "fast"),
+            (args.ScratchSize, args.ScratchStorageClass) = ("9Gi", "fast"),
         ["Image"] = args => args.Image = "mirror.example/rclone:1.73.3",
     };
 
@@ -70,10 +70,10 @@ public sealed class ArgsTests
         RedisBackupTarget[] targets =
         [
             s_s3, s_s3 with { Bucket = "b" }, s_s3 with { Folder = "b" }, s_s3 with { Endpoint = "https://b" },
-            s_s3 with { Region = "b" }, s_s3 with { Secret = "b" }, s_gcs, s_gcs with { Bucket = "b" },
-            s_gcs with { Secret = "b" }, s_azure, s_azure with { Account = "b" }, s_azure with { Container = "b" },
-            s_azure with { Secret = "b" }, s_claim, s_claim with { Name = "b" }, s_nfs, s_nfs with { Server = "b" },
-            s_nfs with { Path = "/b" }, s_s3 with { CaSecret = "b" },
+            s_s3 with { Region = "b" }, s_s3 with { SecretName = "b" }, s_gcs, s_gcs with { Bucket = "b" },
+            s_gcs with { SecretName = "b" }, s_azure, s_azure with { Account = "b" }, s_azure with { Container = "b" },
+            s_azure with { SecretName = "b" }, s_claim, s_claim with { Name = "b" }, s_nfs, s_nfs with { Server = "b" },
+            s_nfs with { Path = "/b" }, s_s3 with { CaSecretName = "b" },
         ];
         HashSet<string> declared = [];
 

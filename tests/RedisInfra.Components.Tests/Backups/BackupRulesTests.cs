@@ -18,7 +18,7 @@ public sealed class BackupRulesTests
                 KeepLast = 0,
                 Timeout = TimeSpan.FromDays(1),
                 ScratchStorageClass = "fast",
-                ScratchLimit = Quantity.Mebibytes(100),
+                ScratchLimit = "100Mi",
                 Image = "rclone",
             },
         }).AllAsync();
@@ -36,12 +36,13 @@ public sealed class BackupRulesTests
     [Fact]
     public async Task Check_CaForAnEndpointWithoutTls_IsRefused()
     {
-        var target = new RedisBackupTarget.S3 { Bucket = "backups", Endpoint = "http://s3.example", CaSecret = "ca" };
+        var target =
+            new RedisBackupTarget.S3 { Bucket = "backups", Endpoint = "http://s3.example", CaSecretName = "ca" };
 
         var found = await RedisStandaloneValidation.Check("cache", new() { Backups = new() { To = target } })
             .AllAsync();
 
-        Assert.Equal(["RI2020 Backups.To.CaSecret"], found.Places());
+        Assert.Equal(["RI2020 Backups.To.CaSecretName"], found.Places());
     }
 
     [Theory]
@@ -55,7 +56,7 @@ public sealed class BackupRulesTests
         var backups = ArgsTests.Usual();
         backups.KeyFingerprint = fingerprint;
         if (secret is not null)
-            backups.EncryptionSecret = secret;
+            backups.EncryptionSecretName = secret;
 
         var found = await RedisStandaloneValidation.Check("cache", new() { Backups = backups }).AllAsync();
 

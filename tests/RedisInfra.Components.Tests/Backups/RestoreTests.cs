@@ -22,7 +22,7 @@ public sealed class RestoreTests
             ["Backup"] = args => args.Backup = "20261227T120000Z-3f9a1c",
             ["Files"] = args => (args.Backup, args.Files) = (null, ["dump.rdb"]),
             ["ServerImage"] = args => args.ServerImage = "mirror.example/redis:8.2.1",
-            ["ServerMemory"] = args => args.ServerMemory = Quantity.Gibibytes(9),
+            ["ServerMemory"] = args => args.ServerMemory = "9Gi",
         };
 
     internal static RedisRestoreArgs Usual() => new() { From = s_s3, Backup = "latest" };
@@ -55,14 +55,14 @@ public sealed class RestoreTests
                 Files = ["a.rdb", "a.rdb", "../b.rdb"],
                 Timeout = TimeSpan.Zero,
                 ServerImage = "redis",
-                EncryptionSecret = "backup-key",
+                EncryptionSecretName = "backup-key",
             },
         }).AllAsync();
 
         Assert.Equal(
             [
                 "RI2003 Restore", "RI2003 Restore.Backup", "RI2003 Restore.Files", "RI2003 Restore.From.Folder",
-                "RI2003 Restore.ServerImage", "RI2003 Restore.Timeout", "RI2020 Restore.EncryptionSecret",
+                "RI2003 Restore.ServerImage", "RI2003 Restore.Timeout", "RI2020 Restore.EncryptionSecretName",
                 "RI2020 Restore.Files", "RI2026 Restore.Files",
             ],
             found.Places().Order());

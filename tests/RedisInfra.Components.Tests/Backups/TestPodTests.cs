@@ -14,7 +14,7 @@ public sealed class TestPodTests
         var args = new RedisClusterArgs
         {
             Backups = ArgsTests.Usual(),
-            MaxMemoryPolicy = "allkeys-lru",
+            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
             Config = { ["maxmemory-clients"] = "7mb", ["min-replicas-to-write"] = "1" },
         };
 

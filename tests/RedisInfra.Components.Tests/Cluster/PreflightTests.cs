@@ -41,7 +41,7 @@ public sealed class PreflightTests
     public async Task RequiredSpread_AsPodsKeepApart(RedisWorkload workload, int apart) => Assert.Contains(
         $"count: {apart}",
         NeedsOf(await ClusterRun.OfAsync(
-            new RedisClusterArgs { Spread = RedisSpread.Required, Workload = workload })));
+            new RedisClusterArgs { Placement = { Spread = RedisSpread.Required }, Workload = workload })));
 
     private static string NeedsOf(ClusterRun run) =>
         ManifestYaml.Write(run.Mocks.InputsOf("cache-preflight"));

@@ -80,15 +80,14 @@ public sealed class ValidationTests
         {
             Namespace = "My Space",
             Image = "registry:5000/redis",
-            Resources = { Memory = Quantity.Parse("512m") },
+            Resources = { Memory = "512m" },
             MaxMemoryPercent = 100,
-            MaxMemoryPolicy = "lru",
             Password = "a, b c d",
             NodeTimeout = TimeSpan.FromMilliseconds(500),
             Config = { ["active-expire-effort"] = "1\n2", ["no directive"] = "1", ["requirepass"] = "x" },
-            Storage = new RedisStorage.Nfs
+            Storage = new DataStorage.Nfs
             {
-                Size = Quantity.Parse("0"),
+                Size = "0",
                 Server = " ",
                 Path = "export",
                 MountOptions = "soft",
@@ -134,7 +133,7 @@ public sealed class ValidationTests
     {
         Assert.Equal(
             ["RI2342 Storage"],
-            Warnings(new RedisClusterArgs { Storage = new RedisStorage.Ephemeral(), ReplicasPerShard = 0 }));
+            Warnings(new RedisClusterArgs { Storage = new DataStorage.Ephemeral(), ReplicasPerShard = 0 }));
         Assert.Empty(RedisClusterValidation.Warn(RedisClusterSpec.From("cache", new RedisClusterArgs())));
     }
 

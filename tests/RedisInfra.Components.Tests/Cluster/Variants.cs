@@ -11,17 +11,16 @@ internal static class Variants
         ["single-workload"] = () => new RedisClusterArgs { Workload = RedisWorkload.Single },
         ["nfs"] = () => new RedisClusterArgs
         {
-            Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+            Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
         },
         ["ephemeral"] = () => new RedisClusterArgs
         {
-            Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(1) },
+            Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
             Persistence = new RedisPersistence { AppendOnly = AofSync.Off, Snapshots = false },
         },
         ["required-spread"] = () => new RedisClusterArgs
         {
-            Spread = RedisSpread.Required,
-            TopologyKey = "topology.kubernetes.io/zone",
+            Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
         },
         ["given-password"] = () => new RedisClusterArgs { Password = GivenPassword },
         ["no-replicas"] = () => new RedisClusterArgs { Shards = 4, ReplicasPerShard = 0 },
@@ -52,7 +51,7 @@ internal static class Variants
         ReplicasPerShard = 2,
         Namespace = "data",
         Image = "registry.example/redis:7.2.5",
-        ImagePullPolicy = "Always",
+        ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
         Clients =
         [
@@ -62,21 +61,21 @@ internal static class Variants
         ],
         MetricsClients = [new RedisClientArgs { Namespace = "monitoring" }],
         EndpointType = RedisEndpointType.Hostname,
-        Storage = new RedisStorage.Claims
+        Storage = new DataStorage.Claims
         {
-            Size = Quantity.Gibibytes(20),
+            Size = "20Gi",
             StorageClass = "fast",
-            RetentionPolicy = "Delete",
+            RetentionPolicy = RedisRetentionPolicy.Delete,
         },
         Persistence = new RedisPersistence { AppendOnly = AofSync.Always, Snapshots = false },
         Resources = new RedisResourcesArgs
         {
-            Memory = Quantity.Gibibytes(2),
-            Cpu = Quantity.Millicores(500),
-            CpuLimit = Quantity.Parse("2"),
+            Memory = "2Gi",
+            Cpu = "500m",
+            CpuLimit = "2",
         },
         MaxMemoryPercent = 50,
-        MaxMemoryPolicy = "allkeys-lru",
+        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         NodeTimeout = TimeSpan.FromSeconds(5),
         Config = { ["slowlog-max-len"] = "256", ["activedefrag"] = "yes" },
         Modules = [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")],
@@ -93,11 +92,17 @@ internal static class Variants
             NodeSelector = { ["disk"] = "ssd" },
             Tolerations = [new() { Key = "dedicated", Operator = "Equal", Value = "redis", Effect = "NoSchedule" },
                 new() { Key = "spot", Operator = "Exists" }],
-            TopologySpread = [new() { TopologyKey = "topology.kubernetes.io/zone", WhenUnsatisfiable =
-                "DoNotSchedule" }, new() { TopologyKey = "kubernetes.io/hostname" }],
             PriorityClass = "high",
             UserId = 1001,
             GroupId = 1002,
+        },
+        Placement =
+        {
+            TopologySpread =
+            {
+                new() { TopologyKey = "topology.kubernetes.io/zone", WhenUnsatisfiable = "DoNotSchedule" },
+                new() { TopologyKey = "kubernetes.io/hostname" },
+            },
         },
         ClusterDomain = "example.internal",
         Kubernetes = new KubernetesAccessArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },

@@ -81,7 +81,7 @@ public sealed partial class FootprintTests
     public async Task Totals_UnknownMemory_OnlyLeaveOutWhatDependsOnIt()
     {
         var args = new RedisClusterArgs();
-        args.Resources.Memory = OutputUtilities.CreateUnknown(Quantity.Gibibytes(1));
+        args.Resources.Memory = OutputUtilities.CreateUnknown("1Gi");
 
         var totals = FootprintOf(await ClusterRun.OfAsync(args, preview: true)).Totals;
 
@@ -93,8 +93,8 @@ public sealed partial class FootprintTests
     {
         var backups = new RedisBackupArgs
         {
-            To = new RedisBackupTarget.S3 { Bucket = "backups", Secret = "login" },
-            ScratchSize = Quantity.Gibibytes(5),
+            To = new RedisBackupTarget.S3 { Bucket = "backups", SecretName = "login" },
+            ScratchSize = "5Gi",
         };
 
         var run = await ClusterRun.OfAsync(new RedisClusterArgs { Backups = backups });

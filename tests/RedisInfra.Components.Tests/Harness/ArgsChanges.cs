@@ -10,9 +10,9 @@ internal static class ArgsChanges
 {
     private static readonly Dictionary<string, Action<RedisResourcesArgs>> s_resources = new()
     {
-        ["Memory"] = resources => resources.Memory = Quantity.Gibibytes(2),
-        ["Cpu"] = resources => resources.Cpu = Quantity.Millicores(700),
-        ["CpuLimit"] = resources => resources.CpuLimit = Quantity.Parse("2"),
+        ["Memory"] = resources => resources.Memory = "2Gi",
+        ["Cpu"] = resources => resources.Cpu = "700m",
+        ["CpuLimit"] = resources => resources.CpuLimit = "2",
     };
 
     private static readonly Dictionary<string, Action<RedisServiceArgs>> s_services = new()
@@ -22,7 +22,7 @@ internal static class ArgsChanges
         ["NodePort"] = service => (service.Type, service.NodePort) = (RedisServiceType.NodePort, 30379),
         ["InternalLoadBalancer"] = service => (service.Type, service.InternalLoadBalancer) =
             (RedisServiceType.LoadBalancer, RedisInternalLoadBalancer.Azure),
-        ["IpFamilyPolicy"] = service => service.IpFamilyPolicy = "RequireDualStack",
+        ["IpFamilyPolicy"] = service => service.IpFamilyPolicy = RedisIpFamilyPolicy.RequireDualStack,
         ["ClientAffinity"] = service => service.ClientAffinity = TimeSpan.FromHours(3),
     };
 
@@ -32,7 +32,6 @@ internal static class ArgsChanges
         ["Annotations"] = pod => pod.Annotations = new InputMap<string> { ["a"] = "b" },
         ["NodeSelector"] = pod => pod.NodeSelector = new InputMap<string> { ["a"] = "b" },
         ["Tolerations"] = pod => pod.Tolerations = [new() { Key = "dedicated", Operator = "Exists" }],
-        ["TopologySpread"] = pod => pod.TopologySpread = [new() { TopologyKey = "topology.kubernetes.io/zone" }],
         ["PriorityClass"] = pod => pod.PriorityClass = "high",
         ["UserId"] = pod => pod.UserId = 1001,
         ["GroupId"] = pod => pod.GroupId = 1001,
@@ -51,14 +50,14 @@ internal static class ArgsChanges
 
     private static Dictionary<string, RedisTlsArgs> Tls => new()
     {
-        ["Secret"] = new() { Secret = "certificates" },
+        ["SecretName"] = new() { SecretName = "certificates" },
         ["PlainText"] = new() { PlainText = true },
-        ["ClientCertificates"] = new() { Secret = "certificates", ClientCertificates = true },
+        ["ClientCertificates"] = new() { SecretName = "certificates", ClientCertificates = true },
         ["Issuer"] = new() { Issuer = "company" },
         ["IssuerKind"] = new() { Issuer = "company", IssuerKind = "ClusterIssuer" },
         ["IssuerGroup"] = new() { Issuer = "company", IssuerGroup = "issuers.example" },
         ["Names"] = new() { Names = { "cache.example.com" } },
-        ["ValidityDays"] = new() { ValidityDays = 90 },
+        ["Validity"] = new() { Validity = TimeSpan.FromDays(90) },
         ["Revision"] = new() { Revision = "2" },
         ["NextRevision"] = new() { NextRevision = "2" },
     };
@@ -68,12 +67,13 @@ internal static class ArgsChanges
         ["Clients"] = args => args.Clients = [new RedisClientArgs { Cidr = "10.0.0.0/8" }],
         ["NetworkPolicy"] = args => args.NetworkPolicy = false,
         ["CreateNamespace"] = args => args.CreateNamespace = true,
+        ["Placement.TopologySpread"] = args => args.Placement.TopologySpread = [new() { TopologyKey = "zone" }],
         ["Stopped"] = args => args.Stopped = true,
         ["Name"] = args => args.Name = "other",
         ["PasswordSecret"] = args => args.PasswordSecret = new() { Name = "shop", Key = "redis" },
         ["Labels"] = args => args.Labels.Add("team", "shop"),
         ["Namespace"] = args => args.Namespace = "data",
-        ["ImagePullPolicy"] = args => args.ImagePullPolicy = "Always",
+        ["ImagePullPolicy"] = args => args.ImagePullPolicy = RedisImagePullPolicy.Always,
         ["ImagePullSecrets"] = args => args.ImagePullSecrets = "registry",
     };
 
@@ -85,8 +85,8 @@ internal static class ArgsChanges
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
         ["MemoryGuard"] = args => args.MemoryGuard = false,
         ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 70,
-        ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
-        ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
+        ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+        ["AllowDataLoss"] = args => args.AllowDataLoss = ["always"],
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
         ["AllowWeakPasswords"] = args => (args.AllowWeakPasswords, args.Password) = (true, "another-password"),
@@ -118,9 +118,9 @@ internal static class ArgsChanges
     /// <summary>A change of each argument for takeovers.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfTakeover<T>() where T : RedisComponentArgs =>
     [
-        new("TakeOver", args => args.TakeOver = new() { Service = "old" }),
-        new("Aliases", args => args.Aliases = ["old"]),
-        new("KeepServices", args => (args.KeepServices, args.Aliases) = (true, ["older"])),
+        new("Takeover", args => args.Takeover = new() { Service = "old" }),
+        new("ServiceAliases", args => args.ServiceAliases = ["old"]),
+        new("KeepServices", args => (args.KeepServices, args.ServiceAliases) = (true, ["older"])),
     ];
 
     /// <summary>A change of each TLS setting, by its path.</summary>
@@ -151,17 +151,18 @@ internal static class ArgsChanges
     public static IEnumerable<string> Paths(Type type, string prefix = "") => type
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
-        // A single server has nothing to spread.
-        .Where(property => type != typeof(RedisStandaloneArgs)
-            || property.Name is not ("Spread" or "TopologyKey" or "FaultTolerance"))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
             && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
-            && property.PropertyType != typeof(RedisTakeOverArgs)
+            && property.PropertyType != typeof(RedisTakeoverArgs)
             && property.PropertyType != typeof(RedisSecretKeyArgs)
             && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
             ? Paths(property.PropertyType, $"{prefix}{property.Name}.")
-            : [prefix + property.Name]);
+            : [prefix + property.Name])
+        .Where(path => path != "Placement.SpreadMasters" || type == typeof(RedisClusterArgs) || prefix != "")
+        // A single server has nothing to spread.
+        .Where(path => type != typeof(RedisStandaloneArgs)
+            || path is not ("Placement.Spread" or "Placement.TopologyKey" or "Placement.FaultTolerance"));
 
     /// <summary>All that a program declared.</summary>
     public static string Declared(ClusterRun run) => string.Join("---\n", run.Mocks.Requests

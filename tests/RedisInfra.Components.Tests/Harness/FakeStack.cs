@@ -72,7 +72,7 @@ internal sealed class FakeStack
 
     /// <summary>The setting that a refusal offers.</summary>
     public static string ConsentIn(string refusal) =>
-        $"allowDataLoss: {Regex.Matches(refusal, "change-[0-9a-f]{8}")[0]}";
+        $"allowDataLoss: [{Regex.Matches(refusal, "change-[0-9a-f]{8}")[0]}]";
 
     public Task<string> PreviewAsync(string change = "") => RunAsync(change, isPreview: true);
 

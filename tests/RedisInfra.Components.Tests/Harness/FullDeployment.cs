@@ -19,7 +19,7 @@ internal static class FullDeployment
         if (args is RedisServerArgs server)
         {
             server.Restore = Backups.RestoreTests.Usual();
-            server.Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/data" };
+            server.Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/data" };
             server.Users = [new() { Name = "app" }];
         }
 

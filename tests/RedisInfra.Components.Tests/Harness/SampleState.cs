@@ -42,7 +42,7 @@ internal static class SampleState
 
     private static async Task<List<ResourceState>> DeclareAsync()
     {
-        var takeover = new RedisStandaloneArgs { TakeOver = new() { Service = "old" }, Aliases = ["old"] };
+        var takeover = new RedisStandaloneArgs { Takeover = new() { Service = "old" }, ServiceAliases = ["old"] };
         List<ClusterRun> runs =
         [
             await ServerRun.OfAsync(takeover),

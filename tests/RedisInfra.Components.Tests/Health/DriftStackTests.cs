@@ -75,7 +75,7 @@ public sealed class DriftStackTests
     [Fact]
     public async Task Up_AliasLeadsToOtherServers_NeedsConsent()
     {
-        var stack = await DeployAsync("standalone", "aliases: [ former ]");
+        var stack = await DeployAsync("standalone", "serviceAliases: [ former ]");
         stack.Cluster.AddPod("helm-0")["metadata"]!["labels"] = new JsonObject { ["app"] = "helm" };
         Alias()["selector"] = new JsonObject { ["app"] = "helm" };
         stack.Cluster.Requested = _ => stack.Cluster.OfKind(Kinds.Service).ForEach(stack.Cluster.AddEndpointsOf);

@@ -14,7 +14,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<MonitoringArgs>> Changes { get; } = new()
     {
         ["Image"] = args => args.Image = "registry.example/redis_exporter:v1.92.1",
-        ["Resources"] = args => args.Resources.Memory = Quantity.Mebibytes(32),
+        ["Resources"] = args => args.Resources.Memory = "32Mi",
         ["Namespace"] = args => args.Namespace = "watching",
         ["Labels"] = args => args.Labels = new() { ["release"] = "prometheus" },
         ["Interval"] = args => args.Interval = TimeSpan.FromSeconds(15),

@@ -56,7 +56,7 @@ public sealed class ExporterTests
     [InlineData(true)]
     public async Task Key_IsOnlyMountedIfServersDemandACertificate(bool isMutual)
     {
-        var run = await RunAsync("cluster", new RedisTlsArgs { Secret = "given", ClientCertificates = isMutual });
+        var run = await RunAsync("cluster", new RedisTlsArgs { SecretName = "given", ClientCertificates = isMutual });
 
         var exporter = Yaml(Workloads(run).Single(workload => workload.Name == "cache-exporter"));
         Assert.Contains("secretName: given", exporter);

@@ -51,7 +51,7 @@ public sealed class MonitoringTests
             new MonitoringArgs
             {
                 Image = "redis_exporter",
-                Resources = { Memory = Quantity.Mebibytes(1) },
+                Resources = { Memory = "1Mi" },
                 Namespace = "Over There",
                 DashboardNamespace = "",
                 Interval = TimeSpan.FromMinutes(10),

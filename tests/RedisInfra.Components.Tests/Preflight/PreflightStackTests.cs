@@ -63,7 +63,8 @@ public sealed class PreflightStackTests
     [Fact]
     public async Task Preview_NoNodeSuitsARequiredSpreadYet_OnlyWarns()
     {
-        var preview = await new FakeStack("twemproxy").PreviewAsync("shards: 3, spread: required, topologyKey: rack");
+        var preview = await new FakeStack("twemproxy")
+            .PreviewAsync("shards: 3, placement: { spread: required, topologyKey: rack }");
 
         preview.Says("RI4602 ", "spreads 3 shards of pool \"a\"");
     }

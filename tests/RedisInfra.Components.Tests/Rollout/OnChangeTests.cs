@@ -10,21 +10,22 @@ namespace RedisInfra.Components.Tests.Rollout;
 [Trait("Category", "Default")]
 public sealed class OnChangeTests
 {
-    private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
+    private static readonly DataStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
 
     private static readonly string[] s_ofRing =
         ["Pool.Shards", "Pool.Weights", "Pool.Hash", "Pool.HashTag", "Pool.Distribution"];
 
     private static readonly Dictionary<string, Action<RedisServerArgs>> s_inRecords = new()
     {
-        ["Storage.Size"] = args => args.Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(9) },
-        ["Storage.StorageClass"] = args => args.Storage = new RedisStorage.Claims { StorageClass = "fast" },
-        ["Storage.RetentionPolicy"] = args => args.Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
+        ["Storage.Size"] = args => args.Storage = new DataStorage.Claims { Size = "9Gi" },
+        ["Storage.StorageClass"] = args => args.Storage = new DataStorage.Claims { StorageClass = "fast" },
+        ["Storage.RetentionPolicy"] = args =>
+            args.Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
         ["Storage.Server"] = args => args.Storage = s_nfs with { Server = "other.example" },
         ["Storage.Path"] = args => args.Storage = s_nfs with { Path = "/b" },
         ["Storage.ExportPerMember"] = args => args.Storage = s_nfs with { ExportPerMember = true },
         ["Storage.MountOptions"] = args => args.Storage = s_nfs with { MountOptions = new() { "hard", "sync" } },
-        ["Storage.SizeLimit"] = args => args.Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(9) },
+        ["Storage.SizeLimit"] = args => args.Storage = new DataStorage.Ephemeral { SizeLimit = "9Gi" },
     };
 
     /// <summary>Another value for arguments that can't be left out.</summary>
@@ -34,13 +35,13 @@ public sealed class OnChangeTests
         ["Storage.Path"] = args => args.Storage = s_nfs,
         ["External.Type"] = args => args.External =
             new RedisExternalArgs { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
-        ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
-        ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<Quantity>)Quantity.Gibibytes(1),
-        ["Restore.Files"] = args => args.Restore.Files = (string[])["other.rdb"],
-        ["TakeOver.Service"] = args => args.TakeOver.Service = "third",
-        ["TakeOver.Nodes"] = args => args.TakeOver.Nodes = (string[])["third:6379"],
-        ["TakeOver.NutcrackerFile"] = args => args.TakeOver.NutcrackerFile = "third.yml",
-        ["TakeOver.Deployment"] = args => args.TakeOver.Deployment = "third",
+        ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<string>)"1Gi",
+        ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<string>)"1Gi",
+        ["Restore.Files"] = args => args.Restore.Files = (List<string>)["other.rdb"],
+        ["Takeover.Service"] = args => args.Takeover.Service = (Input<string>)"third",
+        ["Takeover.Nodes"] = args => args.Takeover.Nodes = (InputList<string>)"third:6379",
+        ["Takeover.NutcrackerFile"] = args => args.Takeover.NutcrackerFile = "third.yml",
+        ["Takeover.Deployment"] = args => args.Takeover.Deployment = "third",
         ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
@@ -77,14 +78,13 @@ public sealed class OnChangeTests
         {
             ["Config"] = args => args.Config = new() { ["databases"] = "32" },
             ["Persistence"] = args => args.Persistence = RedisPersistence.None,
-            ["Storage.Size"] = args => args.Storage = s_nfs with { Size = Quantity.Gibibytes(9) },
+            ["Storage.Size"] = args => args.Storage = s_nfs with { Size = "9Gi" },
             ["Tls"] = args => args.Tls = new(),
         }),
         .. Of(Twemproxy.Variants.Default, new()
         {
             ["Pool.Config"] = args => args.Pools[0].Config = new() { ["tcp-backlog"] = "600" },
             ["Pool.Persistence"] = args => args.Pools[0].Persistence = RedisPersistence.None,
-            ["Pool.ClientCommands"] = args => args.Pools[0].ClientCommands = ["GET"],
             ["Tls"] = args => args.Tls = new(),
         }),
         .. Of(
@@ -120,13 +120,13 @@ public sealed class OnChangeTests
                 change => $"Restore.{change.Key}",
                 change => new Action<RedisStandaloneArgs>(args => change.Value(args.Restore!)))),
         .. Of(
-            () => new RedisStandaloneArgs { TakeOver = new() { Service = "old" } },
+            () => new RedisStandaloneArgs { Takeover = new() { Service = "old" } },
             Takeover.TakeoverTests.Changes.ToDictionary(
-                change => $"TakeOver.{change.Key}",
-                change => new Action<RedisStandaloneArgs>(args => change.Value(args.TakeOver!)))),
+                change => $"Takeover.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Takeover!)))),
     ];
 
-    private static TwemproxyPoolArgs Pool(Action<TwemproxyRingArgs> change)
+    private static TwemproxyPoolArgs Pool(Action<TwemproxyServerPoolArgs> change)
     {
         var args = Twemproxy.Variants.Default();
         change(args.Pools[0]);

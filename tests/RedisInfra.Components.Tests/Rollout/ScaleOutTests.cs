@@ -10,7 +10,7 @@ public sealed class ScaleOutTests
         ["cluster replicas"] = steps => new RedisClusterArgs { ReplicasPerShard = 1 + steps },
         ["cluster in one StatefulSet"] =
             steps => new RedisClusterArgs { Shards = 3 + steps, Workload = RedisWorkload.Single },
-        ["sentinel replicas"] = steps => new RedisSentinelArgs { ReplicasPerShard = 1 + steps },
+        ["sentinel replicas"] = steps => new RedisSentinelArgs { Replicas = 1 + steps },
         ["sentinels"] = steps => new RedisSentinelArgs { Sentinels = 3 + 2 * steps },
         ["sentinel proxies"] = steps => new RedisSentinelArgs { Proxy = new() { Replicas = 2 + steps } },
         ["twemproxy shards"] = steps => Pool(shards: 2 + steps, replicas: 0),

@@ -28,7 +28,8 @@ public sealed class ServiceBindingTests
     [Fact]
     public async Task Secrets_OfUsersWithSimilarNames_StayApart()
     {
-        RedisUserArgs[] users = [s_user, new() { Name = "App", Rules = "~*" }, new() { Name = "a_b.", Rules = "~*" }];
+        List<RedisUserArgs> users =
+            [s_user, new() { Name = "App", Rules = "~*" }, new() { Name = "a_b.", Rules = "~*" }];
 
         var (run, cluster) = await RunAsync(() => new RedisCluster("cache", new() { Users = users, Tls = new() }));
 

@@ -73,7 +73,7 @@ public sealed class ManifestTests
     public async Task Members_Changed_RollsNoPod()
     {
         var (three, five) =
-            (await RunAsync(new()), await RunAsync(new() { ReplicasPerShard = 4, MinReplicasToWrite = 2 }));
+            (await RunAsync(new()), await RunAsync(new() { Replicas = 4, MinReplicasToWrite = 2 }));
 
         Assert.Equal(TemplateOf(three, "member"), TemplateOf(five, "member"));
         Assert.Equal(TemplateOf(three, "sentinel"), TemplateOf(five, "sentinel"));

@@ -9,13 +9,13 @@ public sealed class ValidationTests
         "sentinel-impossible-shape",
         string.Join('\n', RedisSentinelValidation.Check("Cache", new RedisSentinelArgs
         {
-            ReplicasPerShard = 0,
+            Replicas = 0,
             Sentinels = 4,
             Quorum = 4,
             DownAfter = TimeSpan.FromMilliseconds(100),
             FailoverTimeout = TimeSpan.FromSeconds(1),
             MinReplicasToWrite = 1,
-            Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
+            Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
             Users =
             [
                 new RedisUserArgs { Name = "my app", Rules = "+get" },
@@ -42,10 +42,10 @@ public sealed class ValidationTests
             Proxy = new RedisSentinelProxyArgs
             {
                 Image = "haproxy:latest",
-                Resources = { Memory = Quantity.Mebibytes(16) },
+                Resources = { Memory = "16Mi" },
             },
-            Resources = { Memory = Quantity.Mebibytes(16) },
-            SentinelResources = { Memory = Quantity.Mebibytes(16) },
+            Resources = { Memory = "16Mi" },
+            SentinelResources = { Memory = "16Mi" },
             MaxMemoryPercent = 95,
             Password = "a, b",
             SentinelPassword = "short",
@@ -82,8 +82,8 @@ public sealed class ValidationTests
         "sentinel-warnings",
         string.Join('\n', RedisSentinelValidation.Warn(RedisSentinelSpec.From("cache", new RedisSentinelArgs
         {
-            ReplicasPerShard = 1,
+            Replicas = 1,
             MinReplicasToWrite = 1,
-            Storage = new RedisStorage.Ephemeral(),
+            Storage = new DataStorage.Ephemeral(),
         }))));
 }

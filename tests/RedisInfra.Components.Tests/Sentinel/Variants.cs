@@ -22,7 +22,7 @@ internal static class Variants
     /// <summary>The fourth scenario: a cache behind three internal load balancers.</summary>
     public static RedisSentinelArgs Scenario() => new()
     {
-        Storage = new RedisStorage.Ephemeral(),
+        Storage = new DataStorage.Ephemeral(),
         Persistence = RedisPersistence.None,
         Password = GivenPassword,
         Proxy = new RedisSentinelProxyArgs { WriteService = Internal(), ReadService = Internal() },
@@ -37,7 +37,7 @@ internal static class Variants
 
     private static RedisSentinelArgs Everything() => new()
     {
-        ReplicasPerShard = 4,
+        Replicas = 4,
         Sentinels = 5,
         Quorum = 4,
         DownAfter = TimeSpan.FromSeconds(10),
@@ -45,14 +45,13 @@ internal static class Variants
         MinReplicasToWrite = 2,
         Namespace = "data",
         Image = "registry.example/redis:7.2.5",
-        ImagePullPolicy = "Always",
+        ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+        Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
         Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
-        Spread = RedisSpread.Required,
-        TopologyKey = "topology.kubernetes.io/zone",
+        Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
         MaxMemoryPercent = 50,
-        MaxMemoryPolicy = "allkeys-lru",
+        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         Config = { ["slowlog-max-len"] = "256" },
         Users =
         [
@@ -71,7 +70,7 @@ internal static class Variants
         {
             Type = RedisServiceType.NodePort,
             NodePort = 30379,
-            IpFamilyPolicy = "PreferDualStack",
+            IpFamilyPolicy = RedisIpFamilyPolicy.PreferDualStack,
         },
         ClusterDomain = "cluster.example",
         Pod = new RedisPodArgs { Labels = { ["team"] = "orders" }, UserId = 1001 },

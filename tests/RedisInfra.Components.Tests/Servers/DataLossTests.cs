@@ -4,8 +4,8 @@ namespace RedisInfra.Components.Tests.Servers;
 
 public sealed class DataLossTests
 {
-    private static readonly RedisStorage s_claims = new RedisStorage.Claims();
-    private static readonly RedisStorage s_nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
+    private static readonly DataStorage s_claims = new DataStorage.Claims();
+    private static readonly DataStorage s_nfs = new DataStorage.Nfs { Server = "nfs", Path = "/export" };
 
     /// <summary>What a preview says of each persistence, as a file.</summary>
     [Fact]
@@ -21,8 +21,8 @@ public sealed class DataLossTests
             ("aof by the system", RedisPersistence.Aof(AofSync.BySystem)),
             ("both", RedisPersistence.Both()),
         ];
-        (string Name, RedisStorage Value)[] places =
-            [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new RedisStorage.Ephemeral())];
+        (string Name, DataStorage Value)[] places =
+            [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new DataStorage.Ephemeral())];
         Snapshots.CheckText("data-loss", string.Join('\n', all.SelectMany(persistence => places.Select(
             place => $"{persistence.Name} on {place.Name}: {DataLoss.From(place.Value, persistence.Value).Text}"))));
     }

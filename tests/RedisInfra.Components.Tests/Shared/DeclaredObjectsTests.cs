@@ -60,7 +60,7 @@ public sealed class DeclaredObjectsTests
         _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
     });
 
-    private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };
+    private static readonly DataStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };
 
     private static void Cluster(string name) => _ = new RedisCluster(name, new RedisClusterArgs
     {
@@ -75,7 +75,7 @@ public sealed class DeclaredObjectsTests
 
     private static void Pool(string name) => _ = new TwemproxyPool(name, new TwemproxyPoolArgs
     {
-        Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }],
+        Pools = [new TwemproxyServerPoolArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }],
         Proxy = { Image = "registry.example/twemproxy:0.5.0" },
     });
 }

@@ -8,6 +8,7 @@ public sealed class QuantityTests
     [InlineData("512Mi", "536870912")]
     [InlineData("2G", "2000000000")]
     [InlineData("250m", "0.25")]
+    [InlineData("1E", "1000000000000000000")]
     [InlineData("1e3", "1000")]
     [InlineData("1E-1", "0.1")]
     [InlineData(".5", "0.5")]
@@ -39,12 +40,7 @@ public sealed class QuantityTests
         Assert.Throws<FormatException>(() => Quantity.Parse("1GB")).Message);
 
     [Fact]
-    public void Compare_DifferentUnits_GoesByValue()
-    {
-        Assert.Equal(Quantity.Parse("1024Mi"), Quantity.Gibibytes(1));
-        Assert.True(Quantity.Parse("1G").CompareTo(Quantity.Gibibytes(1)) < 0);
-        Assert.Equal(1, Quantity.Parse("1m").Bytes);
-    }
+    public void BytesOf_Fraction_IsRoundedUp() => Assert.Equal(1, Quantity.BytesOf("1m"));
 
     [Theory]
     [InlineData("1Gi", "1024Mi", "1073741824", "1.0Gi", "1073741824e0")]

@@ -21,7 +21,7 @@ public sealed class ArgsTests
     {
         ["ClusterDomain"] = args => (args.Tls, args.ClusterDomain) = (new(), "example.internal"),
         ["Workload"] = args => args.Workload = RedisStandaloneWorkload.Deployment,
-        ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
+        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
         ["Persistence"] = args => args.Persistence = RedisPersistence.Aof(AofSync.BySystem),
     };
 

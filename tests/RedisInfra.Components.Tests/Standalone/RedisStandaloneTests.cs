@@ -84,11 +84,11 @@ public sealed class RedisStandaloneTests
     }
 
     [Theory]
-    [InlineData("Retain", "retain")]
-    [InlineData("Delete", "delete")]
-    public async Task Claim_OnDelete_IsKeptOrGoes(string onDelete, string policy)
+    [InlineData(RedisRetentionPolicy.Retain, "retain")]
+    [InlineData(RedisRetentionPolicy.Delete, "delete")]
+    public async Task Claim_OnDelete_IsKeptOrGoes(RedisRetentionPolicy onDelete, string policy)
     {
-        var run = await ServerRun.OfAsync(new() { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } });
+        var run = await ServerRun.OfAsync(new() { Storage = new DataStorage.Claims { RetentionPolicy = onDelete } });
 
         Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-volumes")["kubernetes"])["claimPolicy"]);
     }

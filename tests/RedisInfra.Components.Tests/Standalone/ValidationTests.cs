@@ -15,11 +15,12 @@ public sealed class ValidationTests
                     new RedisSnapshotRule(TimeSpan.FromMinutes(1), 0)),
             }).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
             {
-                Persistence = new RedisPersistence { SnapshotRules = [] },
+                Persistence = RedisPersistence.Rdb(
+                    [.. Enumerable.Repeat(new RedisSnapshotRule(TimeSpan.FromHours(1), 1), 17)]),
             })).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
             {
                 Workload = RedisStandaloneWorkload.Deployment,
-                Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export", ExportPerMember = true },
+                Storage = new DataStorage.Nfs { Server = "nfs", Path = "/export", ExportPerMember = true },
             }))));
 
     [Fact]
@@ -29,20 +30,19 @@ public sealed class ValidationTests
         {
             Namespace = "My Space",
             Image = "redis",
-            Resources = { Memory = Quantity.Parse("512m") },
+            Resources = { Memory = "512m" },
             MaxMemoryPercent = 100,
-            MaxMemoryPolicy = "lru",
             Password = "a, b",
             Config = { ["requirepass"] = "x" },
-            Storage = new RedisStorage.Nfs
+            Storage = new DataStorage.Nfs
             {
-                Size = Quantity.Parse("0"),
+                Size = "0",
                 Server = " ",
                 Path = "export",
                 MountOptions = "soft",
             },
             Pod = { UserId = 0 },
-            Agent = { Image = "dotnet", Resources = { Memory = Quantity.Mebibytes(8) }, HangTimeout = TimeSpan.Zero },
+            Agent = { Image = "dotnet", Resources = { Memory = "8Mi" }, HangTimeout = TimeSpan.Zero },
             Service = { NodePort = 80, ClientAffinity = TimeSpan.FromDays(2) },
         }).AllAsync()));
 
@@ -55,7 +55,7 @@ public sealed class ValidationTests
         {
             Workload = RedisStandaloneWorkload.Deployment,
             Persistence = RedisPersistence.None,
-            AllowDataLoss = allowed,
+            AllowDataLoss = allowed is null ? [] : [allowed],
         };
 
         Assert.Equal(refusals, RedisStandaloneValidation.Check("cache", args).Count());
@@ -66,13 +66,13 @@ public sealed class ValidationTests
     {
         string[] found =
         [
-            .. Warnings(new() { Storage = new RedisStorage.Ephemeral() }),
+            .. Warnings(new() { Storage = new DataStorage.Ephemeral() }),
             .. Warnings(new() { Persistence = RedisPersistence.None }),
         ];
         Snapshots.CheckText("standalone-warnings", string.Join('\n', found));
         Assert.Empty(Warnings(new()));
         Assert.Empty(Warnings(Variants.Scenario()));
-        Assert.Empty(Warnings(new() { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None }));
+        Assert.Empty(Warnings(new() { Storage = new DataStorage.Ephemeral(), Persistence = RedisPersistence.None }));
     }
 
     [Fact]

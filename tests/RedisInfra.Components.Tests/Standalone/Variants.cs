@@ -23,7 +23,7 @@ internal static class Variants
     public static RedisStandaloneArgs Scenario() => new()
     {
         Workload = RedisStandaloneWorkload.Deployment,
-        Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+        Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
         Persistence = RedisPersistence.Both(),
         Service = new RedisServiceArgs
         {
@@ -37,18 +37,18 @@ internal static class Variants
     {
         Namespace = "data",
         Image = "registry.example/redis:7.2.5",
-        ImagePullPolicy = "Always",
+        ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(1) },
+        Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
         Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
         Resources = new RedisResourcesArgs
         {
-            Memory = Quantity.Gibibytes(2),
-            Cpu = Quantity.Millicores(500),
-            CpuLimit = Quantity.Parse("2"),
+            Memory = "2Gi",
+            Cpu = "500m",
+            CpuLimit = "2",
         },
         MaxMemoryPercent = 50,
-        MaxMemoryPolicy = "allkeys-lru",
+        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         Config = { ["slowlog-max-len"] = "256" },
         Service = new RedisServiceArgs
         {
@@ -74,9 +74,9 @@ internal static class Variants
             Image = "registry.example/redis_exporter:v1.92.1",
             Resources = new RedisResourcesArgs
             {
-                Memory = Quantity.Mebibytes(32),
-                Cpu = Quantity.Millicores(10),
-                CpuLimit = Quantity.Millicores(50),
+                Memory = "32Mi",
+                Cpu = "10m",
+                CpuLimit = "50m",
             },
             Namespace = "watching",
             Labels = { ["release"] = "prometheus" },

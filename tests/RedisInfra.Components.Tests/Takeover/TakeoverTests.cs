@@ -9,10 +9,10 @@ namespace RedisInfra.Components.Tests.Takeover;
 
 public sealed class TakeoverTests
 {
-    internal static Dictionary<string, Action<RedisTakeOverArgs>> Changes { get; } = new()
+    internal static Dictionary<string, Action<RedisTakeoverArgs>> Changes { get; } = new()
     {
         ["Service"] = args => args.Service = "other",
-        ["Nodes"] = args => (args.Service, args.Nodes) = (null, ["other:6379"]),
+        ["Nodes"] = args => (args.Service, args.Nodes) = (null, "other:6379"),
         ["NutcrackerFile"] = args => (args.Service, args.NutcrackerFile) = (null, "other.yml"),
         ["Deployment"] = args => (args.Service, args.Deployment) = (null, "other"),
         ["Namespace"] = args => args.Namespace = "other",
@@ -22,7 +22,7 @@ public sealed class TakeoverTests
         ["Password"] = args => args.Password = "other",
         ["SentinelPassword"] = args => args.SentinelPassword = "other",
         ["Tls"] = args => args.Tls = true,
-        ["TlsSecret"] = args => args.TlsSecret = "other",
+        ["TlsSecretName"] = args => args.TlsSecretName = "other",
         ["Rehearse"] = args => args.Rehearse = true,
         ["WritersStopped"] = args => args.WritersStopped = true,
         ["AllowClientChanges"] = args => args.AllowClientChanges = true,
@@ -32,22 +32,22 @@ public sealed class TakeoverTests
     [Fact]
     public async Task Args_EachChanged_ChangesWhatIsDeclared()
     {
-        Assert.Equal(ArgsChanges.Paths(typeof(RedisTakeOverArgs)).Order(), Changes.Keys.Order());
+        Assert.Equal(ArgsChanges.Paths(typeof(RedisTakeoverArgs)).Order(), Changes.Keys.Order());
         HashSet<string> declared = [];
 
         foreach (var (name, change) in Changes.Append(new("none", _ => { })))
         {
-            var args = new RedisTakeOverArgs { Service = "old" };
+            var args = new RedisTakeoverArgs { Service = "old" };
             change(args);
-            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { TakeOver = args }))), name);
+            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Takeover = args }))), name);
         }
     }
 
     [Fact]
     public async Task Declare_Takeover_BothStepsGetTheRecordWithoutThePassword()
     {
-        var source = new RedisTakeOverArgs { Service = "old", Password = "sesame", MaxPause = TimeSpan.FromSeconds(3) };
-        var run = await ServerRun.OfAsync(new() { TakeOver = source, Aliases = ["old"] });
+        var source = new RedisTakeoverArgs { Service = "old", Password = "sesame", MaxPause = TimeSpan.FromSeconds(3) };
+        var run = await ServerRun.OfAsync(new() { Takeover = source, ServiceAliases = ["old"] });
 
         foreach (var step in (string[])["cache-takeover-check", "cache-takeover"])
         {
@@ -91,15 +91,15 @@ public sealed class TakeoverTests
     {
         var found = await RedisStandaloneValidation.Check("cache", new()
         {
-            Aliases = ["cache", "a/b/c"],
+            ServiceAliases = ["cache", "a/b/c"],
             Restore = Backups.RestoreTests.Usual(),
-            TakeOver = new() { Service = "old", Nodes = ["redis://:hidden@old:6379"], MaxPause = TimeSpan.Zero },
+            Takeover = new() { Service = "old", Nodes = { "redis://:hidden@old:6379" }, MaxPause = TimeSpan.Zero },
         }).AllAsync();
 
         Assert.Equal(
             [
-                "RI2003 Aliases", "RI2003 Aliases", "RI2020 TakeOver", "RI2003 TakeOver.Nodes",
-                "RI2003 TakeOver.MaxPause", "RI2020 TakeOver",
+                "RI2003 ServiceAliases", "RI2003 ServiceAliases", "RI2003 Takeover.MaxPause", "RI2020 Takeover",
+                "RI2020 Takeover", "RI2003 Takeover.Nodes",
             ],
             found.Places());
         Assert.DoesNotContain("hidden", string.Concat(found));
@@ -124,7 +124,7 @@ public sealed class TakeoverTests
 
     private static async Task<TakeoverTarget> TargetAsync(RedisStandaloneArgs args)
     {
-        args.TakeOver = new() { Service = "old" };
+        args.Takeover = new() { Service = "old" };
         var run = await ServerRun.OfAsync(args);
         var json = JsonSerializer.SerializeToNode(run.Mocks.InputsOf("cache-takeover")["spec"]);
         return SpecJson.Read<TakeoverSpec>(json).Request.Target;

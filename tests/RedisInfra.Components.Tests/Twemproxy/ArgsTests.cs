@@ -22,7 +22,7 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pod", (TwemproxyPoolArgs args) => args.Pod),
     ])
     {
-        ["Pools"] = args => args.Pools = [new TwemproxyRingArgs { Name = "other" }],
+        ["Pools"] = args => args.Pools = [new TwemproxyServerPoolArgs { Name = "other" }],
         ["Pool.Name"] = args => args.Pools[0].Name = "other",
         ["Pool.Port"] = args => args.Pools[0].Port = 22123,
         ["Pool.Shards"] = args => args.Pools[0].Shards = 4,
@@ -36,12 +36,12 @@ public sealed class ArgsTests
             (args.Pools[0].EjectAfterFailures, args.Pools[0].EjectFor) = (3, TimeSpan.FromSeconds(9)),
         ["Pool.EjectAfterFailures"] = args => args.Pools[0].EjectAfterFailures = 3,
         ["Pool.Preconnect"] = args => args.Pools[0].Preconnect = true,
-        ["Pool.Storage"] = args => args.Pools[0].Storage = new RedisStorage.Ephemeral(),
+        ["Pool.Storage"] = args => args.Pools[0].Storage = new DataStorage.Ephemeral(),
         ["Pool.Persistence"] = args => args.Pools[0].Persistence = RedisPersistence.Both(),
         ["Pool.MemoryGuard"] = args => args.Pools[0].MemoryGuard = false,
         ["Pool.MaxMemoryPercent"] = args => args.Pools[0].MaxMemoryPercent = 50,
-        ["Pool.AllowDataLoss"] = args => args.Pools[0].AllowDataLoss = "always",
-        ["Pool.MaxMemoryPolicy"] = args => args.Pools[0].MaxMemoryPolicy = "allkeys-lru",
+        ["Pool.AllowDataLoss"] = args => args.Pools[0].AllowDataLoss = ["always"],
+        ["Pool.MaxMemoryPolicy"] = args => args.Pools[0].MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         ["Pool.Restore"] = args => args.Pools[0].Restore = Backups.RestoreTests.Usual(),
         ["Pool.Modules"] = args => args.Pools[0].Modules = [new RedisModule("/modules/a.so")],
         ["Pool.Config"] = args => args.Pools[0].Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
@@ -49,9 +49,9 @@ public sealed class ArgsTests
         ["Proxy.Image"] = args => args.Proxy.Image = "twemproxy:1",
         ["Proxy.MbufBytes"] = args => args.Proxy.MbufBytes = 512,
         ["Proxy.StatsPort"] = args => args.Proxy.StatsPort = 23456,
-        ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
-        ["Spread"] = args => args.Spread = RedisSpread.Required,
-        ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",
+        ["Placement.FaultTolerance"] = args => args.Placement.FaultTolerance = RedisFaultTolerance.Node,
+        ["Placement.Spread"] = args => args.Placement.Spread = RedisSpread.Required,
+        ["Placement.TopologyKey"] = args => args.Placement.TopologyKey = "topology.kubernetes.io/zone",
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
@@ -68,16 +68,13 @@ public sealed class ArgsTests
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",
     };
 
-    /// <summary>It makes a preview warn, and nothing else.</summary>
-    private const string WarnsOnly = "Pool.ClientCommands";
-
     public static TheoryData<string> Names => [.. Changes.Keys];
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
-        ArgsChanges.Paths(typeof(TwemproxyPoolArgs)).Concat(ArgsChanges.Paths(typeof(TwemproxyRingArgs), "Pool."))
+        ArgsChanges.Paths(typeof(TwemproxyPoolArgs)).Concat(ArgsChanges.Paths(typeof(TwemproxyServerPoolArgs), "Pool."))
             .Order(StringComparer.Ordinal),
-        Changes.Keys.Append(WarnsOnly).Order(StringComparer.Ordinal));
+        Changes.Keys.Order(StringComparer.Ordinal));
 
     /// <summary>Whatever rolls the pods has the topology verified again.</summary>
     [Theory]

@@ -17,7 +17,7 @@ public sealed class ManifestTests
     public async Task Declare_108Shards_IsOnePoolOfThem()
     {
         var args = Variants.Default();
-        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 108 }];
+        args.Pools = [new TwemproxyServerPoolArgs { Name = "alpha", Shards = 108 }];
         var run = await ProxyRun.OfAsync(args);
 
         Assert.Equal(108.0, ProxyRun.Map(run.Mocks.InputsOf("cache-alpha")["spec"])["replicas"]);
@@ -47,7 +47,7 @@ public sealed class ManifestTests
     private static Task<ClusterRun> WithReplicasAsync(int shards)
     {
         var args = Variants.Default();
-        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = shards, ReplicasPerShard = 1 }];
+        args.Pools = [new TwemproxyServerPoolArgs { Name = "alpha", Shards = shards, ReplicasPerShard = 1 }];
         return ProxyRun.OfAsync(args);
     }
 }

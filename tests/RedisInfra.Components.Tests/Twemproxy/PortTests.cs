@@ -12,7 +12,8 @@ public sealed class PortTests
     public async Task Port_Any_IsOnTheService_AndLeadsToAPortThatThePodCanUse()
     {
         var args = Variants.Default();
-        args.Pools = [.. s_ports.Select(port => new TwemproxyRingArgs { Name = $"p{port}", Port = port, Shards = 1 })];
+        args.Pools =
+            [.. s_ports.Select(port => new TwemproxyServerPoolArgs { Name = $"p{port}", Port = port, Shards = 1 })];
 
         var run = await ProxyRun.OfAsync(args);
 

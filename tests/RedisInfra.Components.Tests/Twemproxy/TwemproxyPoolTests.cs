@@ -96,7 +96,7 @@ public sealed class TwemproxyPoolTests
     public async Task Declare_Replicas_ShardsAreSetsThatProxiesFollow()
     {
         var args = Variants.Scenario();
-        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }];
+        args.Pools = [new TwemproxyServerPoolArgs { Name = "alpha", Shards = 2, ReplicasPerShard = 1 }];
         var run = await ProxyRun.OfAsync(args);
 
         Assert.Equal(
@@ -163,7 +163,7 @@ public sealed class TwemproxyPoolTests
     public async Task Declare_ShardsOfTheTopology_AreThoseOfTheProxies(int replicas)
     {
         var args = Variants.Scenario();
-        args.Pools = [new TwemproxyRingArgs { Name = "alpha", Shards = 2, ReplicasPerShard = replicas }];
+        args.Pools = [new TwemproxyServerPoolArgs { Name = "alpha", Shards = 2, ReplicasPerShard = replicas }];
 
         var run = await ProxyRun.OfAsync(args);
 

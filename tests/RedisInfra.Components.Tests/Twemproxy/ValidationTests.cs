@@ -35,6 +35,7 @@ public sealed class ValidationTests
                 Namespace = Pulumi.Output.Create("No Namespace"),
                 Password = "too-short-pass",
                 Proxy = { Image = "a:1" },
+                Pools = { new() },
             })));
 
         Assert.Contains("RI2003 TwemproxyPool \"cache\": Namespace: ", failure.ToString());
@@ -49,22 +50,21 @@ public sealed class ValidationTests
         {
             Namespace = "My Space",
             Image = "redis",
-            Proxy = { Image = "twemproxy:latest", Resources = { Memory = Quantity.Mebibytes(16) } },
+            Proxy = { Image = "twemproxy:latest", Resources = { Memory = "16Mi" } },
             Password = "a, b",
             Pod = { UserId = 0 },
             Service = { NodePort = 80 },
             Pools =
             [
-                new TwemproxyRingArgs
+                new TwemproxyServerPoolArgs
                 {
                     Name = "alpha",
-                    Resources = { Memory = Quantity.Parse("512m") },
+                    Resources = { Memory = "512m" },
                     MaxMemoryPercent = 100,
-                    MaxMemoryPolicy = "lru",
                     Config = { ["requirepass"] = "x" },
-                    Storage = new RedisStorage.Nfs
+                    Storage = new DataStorage.Nfs
                     {
-                        Size = Quantity.Parse("0"), Server = " ", Path = "export", MountOptions = "soft",
+                        Size = "0", Server = " ", Path = "export", MountOptions = "soft",
                     },
                 },
             ],
@@ -77,16 +77,15 @@ public sealed class ValidationTests
         {
             Pools =
             [
-                new TwemproxyRingArgs
+                new TwemproxyServerPoolArgs
                 {
                     Name = "carts",
                     Timeout = null,
                     EjectAfterFailures = 3,
-                    ClientCommands = ["get", "multi", "Scan", "EXEC"],
-                    Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export" },
+                    Storage = new DataStorage.Nfs { Server = "nfs", Path = "/export" },
                     Persistence = new RedisPersistence { AppendOnly = AofSync.Always },
                 },
-                new TwemproxyRingArgs { Name = "pages", Hash = TwemproxyHash.Crc32 },
+                new TwemproxyServerPoolArgs { Name = "pages", Hash = TwemproxyHash.Crc32 },
             ],
         })));
 
@@ -98,10 +97,9 @@ public sealed class ValidationTests
         {
             Pools =
             [
-                new TwemproxyRingArgs
+                new TwemproxyServerPoolArgs
                 {
-                    EjectAfterFailures = 3, Storage = new RedisStorage.Ephemeral(),
-                    ClientCommands = ["GET", "mget"],
+                    EjectAfterFailures = 3, Storage = new DataStorage.Ephemeral(),
                 },
             ],
         }));
@@ -111,7 +109,7 @@ public sealed class ValidationTests
     {
         Pools =
         [
-            new TwemproxyRingArgs
+            new TwemproxyServerPoolArgs
             {
                 Name = "Al-pha",
                 Port = 0,
@@ -120,11 +118,11 @@ public sealed class ValidationTests
                 HashTag = "{",
                 Timeout = TimeSpan.Zero,
                 EjectAfterFailures = 0, EjectFor = TimeSpan.Zero,
-                Storage = new RedisStorage.Claims { RetentionPolicy = "Delete" },
+                Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
             },
-            new TwemproxyRingArgs { Name = "beta" },
-            new TwemproxyRingArgs { Name = "beta" },
-            new TwemproxyRingArgs { Name = "proxy", Port = 22222 },
+            new TwemproxyServerPoolArgs { Name = "beta" },
+            new TwemproxyServerPoolArgs { Name = "beta" },
+            new TwemproxyServerPoolArgs { Name = "proxy", Port = 22222 },
         ],
         Proxy = new TwemproxyProxyArgs { Replicas = 1, MbufBytes = 1, StatsPort = 6378 },
         Service = new RedisServiceArgs { NodePort = 30000 },

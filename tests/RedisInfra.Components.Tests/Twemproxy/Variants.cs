@@ -24,11 +24,11 @@ internal static class Variants
     {
         Pools =
         [
-            new TwemproxyRingArgs
+            new TwemproxyServerPoolArgs
             {
                 Name = "alpha",
                 Shards = 4,
-                Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+                Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
             },
         ],
         Proxy = { Image = Image },
@@ -36,15 +36,15 @@ internal static class Variants
     };
 
     /// <summary>Nothing said but the image, which has no default.</summary>
-    public static TwemproxyPoolArgs Default() => new() { Proxy = { Image = Image } };
+    public static TwemproxyPoolArgs Default() => new() { Pools = { new() }, Proxy = { Image = Image } };
 
     /// <summary>Shards of both kinds, so that the proxies are what is watched in common.</summary>
     private static TwemproxyPoolArgs Monitored() => new()
     {
         Pools =
         [
-            new TwemproxyRingArgs { Name = "alpha", Shards = 1, EjectAfterFailures = 3 },
-            new TwemproxyRingArgs { Name = "beta", Port = 22122, Shards = 1, ReplicasPerShard = 1 },
+            new TwemproxyServerPoolArgs { Name = "alpha", Shards = 1, EjectAfterFailures = 3 },
+            new TwemproxyServerPoolArgs { Name = "beta", Port = 22122, Shards = 1, ReplicasPerShard = 1 },
         ],
         Proxy = { Image = Image },
         Monitoring = new MonitoringArgs(),
@@ -54,7 +54,7 @@ internal static class Variants
     {
         Pools =
         [
-            new TwemproxyRingArgs
+            new TwemproxyServerPoolArgs
             {
                 Name = "carts",
                 Port = 22121,
@@ -65,17 +65,16 @@ internal static class Variants
                 Weights = new Dictionary<int, int> { [1] = 2 },
                 Timeout = TimeSpan.FromSeconds(1),
                 Preconnect = true,
-                ClientCommands = ["get", "set"],
-                Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(20), StorageClass = "fast" },
+                Storage = new DataStorage.Claims { Size = "20Gi", StorageClass = "fast" },
                 Persistence = new RedisPersistence { AppendOnly = AofSync.Always, Snapshots = false },
                 Resources = new RedisResourcesArgs
                 {
-                    Memory = Quantity.Gibibytes(2), Cpu = Quantity.Millicores(500), CpuLimit = Quantity.Parse("2"),
+                    Memory = "2Gi", Cpu = "500m", CpuLimit = "2",
                 },
                 MaxMemoryPercent = 50,
                 Config = { ["slowlog-max-len"] = "256" },
             },
-            new TwemproxyRingArgs
+            new TwemproxyServerPoolArgs
             {
                 Name = "pages",
                 Port = 22122,
@@ -83,24 +82,23 @@ internal static class Variants
                 HashTag = null,
                 Timeout = null,
                 EjectAfterFailures = 5, EjectFor = TimeSpan.FromSeconds(10),
-                Storage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(1) },
+                Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
                 Persistence = new RedisPersistence { AppendOnly = AofSync.Off, Snapshots = false },
-                MaxMemoryPolicy = "allkeys-lru",
+                MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
             },
         ],
         Proxy = new TwemproxyProxyArgs
         {
             Replicas = 3,
             Image = Image,
-            Resources = new RedisResourcesArgs { Memory = Quantity.Mebibytes(128), Cpu = Quantity.Millicores(100) },
+            Resources = new RedisResourcesArgs { Memory = "128Mi", Cpu = "100m" },
             MbufBytes = 512,
             StatsPort = 22999,
         },
-        Spread = RedisSpread.Required,
-        TopologyKey = "topology.kubernetes.io/zone",
+        Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
         Namespace = "data",
         Image = "registry.example/redis:7.2.5",
-        ImagePullPolicy = "Always",
+        ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
         Service = new RedisServiceArgs
         {

@@ -21,13 +21,13 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pod", (ZookeeperEnsembleArgs args) => args.Pod),
     ])
     {
-        ["AllowDataLoss"] = args => args.AllowDataLoss = "always",
+        ["AllowDataLoss"] = args => args.AllowDataLoss = ["always"],
         ["Servers"] = args => args.Servers = 5,
-        ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
-        ["LogStorage"] = args => args.LogStorage = new RedisStorage.Ephemeral(),
-        ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
-        ["Spread"] = args => args.Spread = RedisSpread.Required,
-        ["TopologyKey"] = args => args.TopologyKey = "zone",
+        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
+        ["LogStorage"] = args => args.LogStorage = new DataStorage.Ephemeral(),
+        ["Placement.FaultTolerance"] = args => args.Placement.FaultTolerance = RedisFaultTolerance.Node,
+        ["Placement.Spread"] = args => args.Placement.Spread = RedisSpread.Required,
+        ["Placement.TopologyKey"] = args => args.Placement.TopologyKey = "zone",
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "zookeeper:3.8.4",

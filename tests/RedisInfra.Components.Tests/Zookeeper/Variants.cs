@@ -26,11 +26,11 @@ internal static class Variants
     /// <summary>The seventh scenario: on NFS, with a node port for each server.</summary>
     public static ZookeeperEnsembleArgs Scenario() => new()
     {
-        Storage = new RedisStorage.Nfs
+        Storage = new DataStorage.Nfs
         {
             Server = "nfs.example",
             Path = "/export/zookeeper",
-            Size = Quantity.Gibibytes(20),
+            Size = "20Gi",
         },
         ServerServices = RedisServiceType.NodePort,
         ServerNodePorts = [32181, 32182, 32183],
@@ -39,13 +39,13 @@ internal static class Variants
     /// <summary>Data on exports of the servers' own, the log on claims.</summary>
     private static ZookeeperEnsembleArgs ExportEach() => new()
     {
-        Storage = new RedisStorage.Nfs
+        Storage = new DataStorage.Nfs
         {
             Server = "nfs.example",
             Path = "/export/zookeeper",
             ExportPerMember = true,
         },
-        LogStorage = new RedisStorage.Claims { Size = Quantity.Gibibytes(2) },
+        LogStorage = new DataStorage.Claims { Size = "2Gi" },
     };
 
     private static ZookeeperEnsembleArgs Monitored() => new()
@@ -58,17 +58,16 @@ internal static class Variants
         Servers = 5,
         Namespace = "data",
         Image = "registry.example/zookeeper:3.9.3",
-        ImagePullPolicy = "Always",
+        ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(4), StorageClass = "slow" },
-        LogStorage = new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(1) },
-        Spread = RedisSpread.Required,
-        TopologyKey = "topology.kubernetes.io/zone",
+        Storage = new DataStorage.Claims { Size = "4Gi", StorageClass = "slow" },
+        LogStorage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
+        Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
         Resources = new RedisResourcesArgs
         {
-            Memory = Quantity.Gibibytes(2),
-            Cpu = Quantity.Millicores(500),
-            CpuLimit = Quantity.Parse("2"),
+            Memory = "2Gi",
+            Cpu = "500m",
+            CpuLimit = "2",
         },
         HeapPercent = 50,
         Password = GivenPassword,

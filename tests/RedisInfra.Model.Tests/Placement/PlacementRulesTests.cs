@@ -38,7 +38,7 @@ public sealed class PlacementRulesTests
 
     [Theory]
     [InlineData(true, "`redisinfra up` switches over to cache-3")]
-    [InlineData(false, "remove spreadMasters: false")]
+    [InlineData(false, "remove placement.spreadMasters: false")]
     public void Evaluate_TwoMastersOnANode_IsAtRiskAndNamesTheSwitchover(bool spreadsMasters, string remedy)
     {
         var cluster = Cluster(TwoMastersOnANode, s_threeZones);

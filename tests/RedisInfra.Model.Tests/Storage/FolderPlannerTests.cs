@@ -154,7 +154,7 @@ public sealed class FolderPlannerTests
 
         var plan = Plan(folders, code);
 
-        Assert.Empty(Consent.Invalid(code));
+        Assert.Empty(Consent.Invalid([code]));
         Assert.Empty(plan.Refusals);
         Assert.Equal(action, FolderRules.Decide(folders[1], plan.Assignment, s_declared));
         var takenAgain = folders[1] with { Record = folders[1].Record! with { Id = "another" } };

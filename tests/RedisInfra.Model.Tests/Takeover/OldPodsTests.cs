@@ -137,7 +137,7 @@ public sealed class OldPodsTests
     [InlineData(TakeoverStage.Switching, HealthLevel.Failing, "Run up again now")]
     [InlineData(TakeoverStage.Switched, HealthLevel.Ok, "takeover finish orders")]
     [InlineData(TakeoverStage.Finishing, HealthLevel.AtRisk, "takeover finish orders")]
-    [InlineData(TakeoverStage.Finished, HealthLevel.Ok, "without takeOver")]
+    [InlineData(TakeoverStage.Finished, HealthLevel.Ok, "without `takeover`")]
     [InlineData(TakeoverStage.RestartingSource, HealthLevel.Failing, "takeover rollback orders")]
     [InlineData(TakeoverStage.RollingBack, HealthLevel.Failing, "takeover rollback orders")]
     [InlineData(TakeoverStage.RolledBack, HealthLevel.Failing, "out of the stack")]

@@ -161,7 +161,7 @@ public class ServiceTests
 
         Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Text);
         Assert.Contains("another password", Assert.Single(found.Changes));
-        Assert.Contains("the Service old isn't in aliases", Assert.Single(found.Notes));
+        Assert.Contains("the Service old isn't in serviceAliases", Assert.Single(found.Notes));
     }
 
     private static AliasPlan Plan(ServiceInfo service, bool? isTls = false) =>

@@ -30,6 +30,6 @@ public class SourceServicesTests
         var warnings = string.Concat(new ProxiedSource { Alias = "jobs", AtMaster = [] }.Plan().Warnings);
 
         Assert.Contains("nothing shows that the proxies of the Service jobs", warnings);
-        Assert.Contains("the Service haproxy isn't in aliases", warnings);
+        Assert.Contains("the Service haproxy isn't in serviceAliases", warnings);
     }
 }

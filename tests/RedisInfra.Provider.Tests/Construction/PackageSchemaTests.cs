@@ -51,8 +51,8 @@ public sealed class PackageSchemaTests
         select $"{type.Key}.{key}");
 
     [Theory]
-    [InlineData("RetentionPolicy", """{"name":"Delete","value":"Delete"}""")]
-    [InlineData("MaxMemoryPolicy", """{"name":"AllkeysLru","value":"allkeys-lru"}""")]
+    [InlineData("RedisRetentionPolicy", """{"name":"Delete","value":"Delete",""")]
+    [InlineData("RedisMaxMemoryPolicy", """{"name":"AllKeysLru","value":"allkeys-lru",""")]
     [InlineData("Disabled", """{"name":"None","value":"none"}""")]
     public void String_WithCertainWords_IsAnEnum(string type, string member) =>
         Assert.Contains(member, s_schema["types"]![$"redisinfra:index:{type}"]!["enum"]!.ToJsonString());

@@ -266,24 +266,6 @@ public sealed class VolumeGrowthTests
         Assert.Empty(_engine.Lines);
     }
 
-    [Theory]
-    [InlineData("1Gi", 1073741824)]
-    [InlineData("1G", 1000000000)]
-    [InlineData("1.5Ki", 1536)]
-    [InlineData("1e3", 1000)]
-    [InlineData("1E", 1000000000000000000)]
-    [InlineData("1500m", 2)]
-    [InlineData("12", 12)]
-    public void Size_IsReadAsKubernetesDoes(string text, long bytes) => Assert.Equal(bytes, StorageSize.Bytes(text));
-
-    [Theory]
-    [InlineData("")]
-    [InlineData("Gi")]
-    [InlineData("1gi")]
-    [InlineData("-1Gi")]
-    [InlineData("1 Gi")]
-    public void Size_ThatIsNone(string text) => Assert.Null(StorageSize.Bytes(text));
-
     private static readonly string[] s_pods = ["orders-0-0", "orders-0-1"];
 
     private void Stands(string size)

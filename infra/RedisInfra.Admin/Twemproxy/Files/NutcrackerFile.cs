@@ -41,7 +41,7 @@ internal static class NutcrackerFile
             return chosen;
         var text = name is null ? "The file has several pools." : $"The file has no pool \"{name}\".";
         throw new DiagnosticException(TwemproxyErrors.PoolNotSelected.At(
-            file, text, remedy: $"Name one of {names} in takeOver.pool, or with `redisinfra inspect --pool`."));
+            file, text, remedy: $"Name one of {names} in takeover.pool, or with `redisinfra inspect --pool`."));
     }
 
     /// <summary>Reports strings that occur more than once.</summary>

@@ -22,7 +22,7 @@ public static class TargetCertificate
         return AgentErrors.CertificateRefused.At(
             settings.Place, $"The server's certificate isn't trusted: {why}.",
             remedy: isUnknownCa
-                ? $"Set {s3}.caSecret to a Secret whose entry ca.crt has the CA of this certificate, in PEM format."
+                ? $"Set {s3}.caSecretName to a Secret whose entry ca.crt has the CA of this certificate, in PEM format."
                 : $"Give the server a valid certificate for the host name in {s3}.endpoint.");
     }
 }

@@ -49,7 +49,7 @@ public static partial class BackupKey
                 + "backups.keyFingerprint to what redisinfra backup fingerprint prints for that copy, and run up.";
         return SharedErrors.BackupKeyChanged.At(
             where, $"{expectation}, but the Jobs get {Describe(found)}.",
-            remedy: $"If that isn't intended, undo the change of encryptionSecret or of its Secret. {confirmation} "
+            remedy: $"If that isn't intended, undo the change of encryptionSecretName or of its Secret. {confirmation} "
                 + "Keep the previous key, if there is one: the earlier backups need it.");
     }
 

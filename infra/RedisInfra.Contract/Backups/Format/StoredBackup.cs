@@ -148,7 +148,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         _ when NeedsOtherKey => SharedErrors.WrongKey.At(
             location, $"Backup {Id} needs {BackupKey.Describe(NamedFingerprint!)}.",
             cause: SignatureFault == SignatureFault.None ? "No key is declared." : "The declared key is another one.",
-            remedy: "To restore it, set restore.encryptionSecret to a Secret with that key. The command redisinfra "
+            remedy: "To restore it, set restore.encryptionSecretName to a Secret with that key. The command redisinfra "
                 + "backup fingerprint prints the fingerprint of a key."),
         SignatureFault.Missing => SharedErrors.NotSigned.At(
             location, $"Backup {Id} isn't signed, although an encryption key is declared."),

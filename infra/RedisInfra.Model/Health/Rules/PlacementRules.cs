@@ -12,7 +12,7 @@ namespace RedisInfra.Model.Health.Rules;
 public sealed class PlacementRules
 {
     /// <summary>The remedy of a note about a failure that the deployment doesn't have to survive.</summary>
-    internal const string Accepted = "The declared faultTolerance accepts this risk.";
+    internal const string Accepted = "The declared placement.faultTolerance accepts this risk.";
 
     private const int MaxExamples = 3;
 
@@ -122,8 +122,8 @@ public sealed class PlacementRules
         var replicas = Amounts.List(switched.Switchovers.Select(switchover => switchover.Replica.Name));
         if (!_redundancy.SpreadsMasters)
         {
-            return $"Switch over to {replicas} with `redisinfra switchover`, or remove spreadMasters: false and run "
-                + "`redisinfra up`.";
+            return $"Switch over to {replicas} with `redisinfra switchover`, or remove placement.spreadMasters: false "
+                + "and run `redisinfra up`.";
         }
 
         // The agents always know their nodes, but may not know the zone of a node that has joined since the last up.

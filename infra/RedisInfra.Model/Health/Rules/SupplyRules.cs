@@ -32,7 +32,7 @@ public sealed class SupplyRules(Redundancy redundancy, NodeSupply supply)
         }
 
         var tolerance = kind == FailureDomainKind.Node ? "none" : "node";
-        var remedy = $"{WhatIsSafe(group)} To accept the risk, declare faultTolerance: {tolerance}.";
+        var remedy = $"{WhatIsSafe(group)} To accept the risk, declare placement.faultTolerance: {tolerance}.";
         return new Finding(
             HealthLevel.AtRisk, HealthErrors.NoSafePlacement.At(redundancy.Deployment, text, remedy: remedy));
     }

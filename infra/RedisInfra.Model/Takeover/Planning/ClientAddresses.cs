@@ -71,20 +71,21 @@ internal sealed class ClientAddresses
         var certain = bypassing.Where(client => client.Pod is not null || !_hasProxies).ToList();
         report.Refuse(
             certain.Where(client => client.UsesSentinels),
-            names => $"{names} must use a new address, because no Service in aliases leads to the old Sentinels");
+            names => $"{names} must use a new address, because no Service in serviceAliases leads to the old "
+                + "Sentinels");
         report.Refuse(
             certain.Where(client => !client.UsesSentinels),
-            names => $"{names} must use a new address, because no Service in aliases leads directly to the servers "
-                + "that have these connections");
+            names => $"{names} must use a new address, because no Service in serviceAliases leads directly to the "
+                + "servers that have these connections");
         report.Warn(
             bypassing.Except(certain),
-            names => $"the connections from {names} don't come through a Service in aliases. Unless they belong to "
-                + "the source's proxies, their clients must use a new address");
+            names => $"the connections from {names} don't come through a Service in serviceAliases. Unless they "
+                + "belong to the source's proxies, their clients must use a new address");
 
         // Without any alias, all clients must change, and ClientRules says so.
         report.Warn(
             clients.Except(bypassing).Where(client => _aliases.Count > 0 && !NamesAlias(client)),
-            names => $"it isn't known which address is configured in {names}. Only the Services in aliases are "
+            names => $"it isn't known which address is configured in {names}. Only the Services in serviceAliases are "
                 + "switched, and no headless Service or address of a pod");
     }
 

@@ -66,7 +66,7 @@ public sealed record ClientCensus(PodDirectory Directory, IReadOnlyList<Alias> A
         report.Warn(
             clients.Where(client => client.Origin == ClientOrigin.Proxy || IsSidecar(client)),
             names => $"the servers can't see which clients are behind {names}. Check that the setting clients "
-                + "admits them, and that they use a Service in aliases");
+                + "admits them, and that they use a Service in serviceAliases");
 
         static bool IsSidecar(SourceClient client) => client.Origin == ClientOrigin.SourcePod
             && client.DataConnections.Any(connection => !RoutineCommands.Contains(connection.LastCommand));

@@ -24,11 +24,11 @@ public sealed record ClientRules(
         var existing = Aliases.Where(alias => alias.Service is not null).ToList();
         List<string> changes = [.. existing.SelectMany(alias => alias.Plan.Changes)];
         if (existing.Count == 0)
-            changes.Add("they must use a new address, unless you name their Service in aliases");
+            changes.Add("they must use a new address, unless you name their Service in serviceAliases");
         if (!knowsPassword)
             changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
         if (isTls && Request.Target.HasOwnCa)
-            changes.Add("they must trust a new CA, unless you set tls.secret or tls.issuer");
+            changes.Add("they must trust a new CA, unless you set tls.secretName or tls.issuer");
 
         return new([.. Refusals(existing)], changes, [.. Notes()])
         {
@@ -52,13 +52,13 @@ public sealed record ClientRules(
     {
         var aliased = Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name);
         foreach (var name in Directory.ServicesOf(Source).Except(aliased))
-            yield return $"the Service {name} isn't in aliases, so its clients stay at the old servers";
+            yield return $"the Service {name} isn't in serviceAliases, so its clients stay at the old servers";
         if (SwitchedServices.Any(service => service.IsSynced))
             yield return "Argo CD or Flux manages a Service. Stop its sync first, or it reverts the Service";
         foreach (var service in SwitchedServices.Where(LeadsToUnknownProxies))
         {
             yield return $"nothing shows that the proxies of the Service {service.Name} lead to the source. If they "
-                + "lead to another Redis, remove the Service from aliases";
+                + "lead to another Redis, remove the Service from serviceAliases";
         }
     }
 

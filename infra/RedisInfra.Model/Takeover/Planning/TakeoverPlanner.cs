@@ -83,7 +83,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     public static Diagnostic Unhealthy(TakeoverRequest request, IEnumerable<string> problems) =>
         TakeoverErrors.SourceUnusable.At(
             request.Target.Name, $"Not all keys of {request.Source} can be found: {Amounts.Clauses(problems)}.",
-            remedy: "Repair the source, or correct takeOver. Name the servers or their Sentinels, not a proxy.");
+            remedy: "Repair the source, or correct `takeover`. Name the servers or their Sentinels, not a proxy.");
 
     /// <summary>The refusal of a pause that would be too long.</summary>
     public static Diagnostic TooBusy(
@@ -102,7 +102,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             request.Target.Name, text,
             cause: "No large key was found among them, so the round trips to the servers or the number of changed "
                 + "keys take the time.",
-            remedy: "Raise takeOver.maxPause, run up on an idle machine close to the servers, or switch when "
+            remedy: "Raise takeover.maxPause, run up on an idle machine close to the servers, or switch when "
                 + "clients write less.");
     }
 

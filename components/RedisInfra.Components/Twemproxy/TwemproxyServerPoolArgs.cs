@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// A pool of shards with its own port on the proxies. The arguments that decide on which shard a key is stored are
 /// plain values, so that a preview can show which keys a change moves.
 /// </summary>
-public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
+public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
 {
     internal const int DefaultShards = 3;
 
@@ -55,7 +55,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <summary>The weights of shards that store more keys than the others.</summary>
     /// <value>Shard numbers from 0, each with a weight of 1 to 1000; 1 unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
-    public IReadOnlyDictionary<int, int> Weights { get; set; } = new Dictionary<int, int>();
+    public Dictionary<int, int> Weights { get; set; } = [];
 
     /// <summary>
     /// The reaction to a later change of <see cref="Shards"/>, <see cref="Weights"/>, <see cref="Hash"/>,
@@ -93,20 +93,12 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public bool Preconnect { get; set; }
 
     /// <summary>
-    /// The commands that clients use. The preview warns about commands that twemproxy doesn't support, because
-    /// twemproxy closes the connection of a client that sends them.
-    /// </summary>
-    /// <value>For example MGET; none unless set.</value>
-    [OnChange(ChangeKind.Nothing)]
-    public IReadOnlyList<string> ClientCommands { get; set; } = [];
-
-    /// <summary>
     /// Where the servers keep their data. The kind of storage and its location can't be changed later, but PVCs can
     /// grow. On a shared NFS export, each shard has a folder with the name of its pod.
     /// </summary>
     /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
+    public DataStorage Storage { get; set; } = new DataStorage.Claims();
 
     /// <summary>
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
@@ -117,7 +109,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public RedisPersistence Persistence { get; set; } = new();
 
     /// <summary>Memory and CPU of each shard.</summary>
-    /// <value>512Mi and 250m unless set.</value>
+    /// <value>At least 64Mi; 512Mi and 250m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
@@ -134,17 +126,17 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public bool MemoryGuard { get; set; } = true;
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
-    /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
+    /// <value><see cref="RedisMaxMemoryPolicy.NoEviction"/> unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<string> MaxMemoryPolicy { get; set; } = "noeviction";
+    public RedisMaxMemoryPolicy MaxMemoryPolicy { get; set; }
 
     /// <summary>
     /// Allows changes that lose or evict keys. Such a change is refused at first, with a message that contains a
     /// consent code. Put that code here to allow that one change. <c>always</c> allows all such changes, for a cache.
     /// </summary>
-    /// <value>Codes or always, separated by commas; none unless set.</value>
+    /// <value>Codes or always; none unless set.</value>
     [OnChange(ChangeKind.Nothing)]
-    public string? AllowDataLoss { get; set; }
+    public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
     /// Additional directives of redis.conf. Most change without a restart. Directives that the component sets itself
@@ -157,7 +149,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <summary>Redis modules to load.</summary>
     /// <value>None unless set, even if the image contains modules.</value>
     [OnChange(ChangeKind.Restart)]
-    public IReadOnlyList<RedisModule> Modules { get; set; } = [];
+    public List<RedisModule> Modules { get; set; } = [];
 
     /// <summary>
     /// Fills the pool from a backup, once, before clients are let in. It can also fill only the shards that have lost
@@ -166,6 +158,10 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }
+
+    internal ContainerResources EffectiveResources => Resources.OrServerDefaults();
+
+    ContainerResources IRedisServer.EffectiveResources => EffectiveResources;
 
     bool IRedisServer.IsBehindTwemproxy => true;
 

@@ -7,14 +7,14 @@ namespace RedisInfra.Components;
 /// The installation whose keys and clients a new deployment takes over, once. Set one of <see cref="Service"/>,
 /// <see cref="Nodes"/>, <see cref="NutcrackerFile"/> and <see cref="Deployment"/>.
 /// </summary>
-public sealed class RedisTakeOverArgs : ResourceArgs
+public sealed class RedisTakeoverArgs : ResourceArgs
 {
     /// <summary>
     /// A Service that leads to the old servers or their Sentinels. The other servers are discovered from there.
     /// </summary>
     /// <value>Its name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? Service { get; set; }
+    public Input<string>? Service { get; set; }
 
     /// <summary>
     /// Addresses of old servers or Sentinels. The other servers are discovered from there. Pods in the namespace are
@@ -22,7 +22,7 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     /// </summary>
     /// <value>host:port; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public IReadOnlyList<string> Nodes { get; set; } = [];
+    public InputList<string> Nodes { get; set; } = new();
 
     /// <summary>A nutcracker.yml with the old servers.</summary>
     /// <value>A path, relative to the project; none unless set.</value>
@@ -39,7 +39,7 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     /// <summary>The namespace of the source, which is the Redis that is taken over.</summary>
     /// <value>The namespace of this deployment unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? Namespace { get; set; }
+    public Input<string>? Namespace { get; set; }
 
     /// <summary>The twemproxy pool to take over from the nutcracker.yml or from the other deployment.</summary>
     /// <value>Its name; the only pool unless set.</value>
@@ -54,7 +54,7 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     /// <summary>The ACL user that reads the old servers. It needs ACL permissions for all keys and commands.</summary>
     /// <value>The default user unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? User { get; set; }
+    public Input<string>? User { get; set; }
 
     /// <summary>The password of the ACL user that reads the old servers. It is always treated as a secret.</summary>
     /// <value>The declared password of this deployment unless set.</value>
@@ -77,7 +77,7 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     /// </summary>
     /// <value>Its name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? TlsSecret { get; set; }
+    public Input<string>? TlsSecretName { get; set; }
 
     /// <summary>
     /// Copies and compares all keys, and then deletes the copies. Nothing changes at the source or for clients. Each

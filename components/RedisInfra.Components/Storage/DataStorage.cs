@@ -5,24 +5,24 @@ namespace RedisInfra.Components;
 /// <summary>
 /// The storage of the members' data: <see cref="Claims"/>, <see cref="Nfs"/> or <see cref="Ephemeral"/>.
 /// </summary>
-public abstract record RedisStorage
+public abstract record DataStorage
 {
-    private RedisStorage()
+    private DataStorage()
     {
     }
 
     /// <summary>A PersistentVolumeClaim for each member, from a storage class.</summary>
-    public sealed record Claims : RedisStorage
+    public sealed record Claims : DataStorage
     {
         /// <summary>
         /// The size of each member's volume. You can increase the size while the pods run, if the storage class allows
         /// volume expansion. A smaller size is refused.
         /// </summary>
         /// <value>
-        /// Bytes, preferably twice the memory limit or more, for rewrites of the append-only file; 8Gi unless set.
+        /// A size, preferably twice the memory limit or more, for rewrites of the append-only file; 8Gi unless set.
         /// </value>
-        [OnChange(ChangeKind.Live | ChangeKind.Refused)]
-        public Input<Quantity> Size { get; init; } = Quantity.Gibibytes(8);
+        [OnChange(ChangeKind.Live | ChangeKind.Refused), Amount]
+        public Input<string> Size { get; init; } = "8Gi";
 
         /// <summary>The name of the storage class. It can't be changed later.</summary>
         /// <value>The Kubernetes cluster's default class unless set.</value>
@@ -32,10 +32,9 @@ public abstract record RedisStorage
         /// <summary>
         /// Whether the PVCs and their data are kept when members are removed or the deployment is destroyed.
         /// </summary>
-        /// <value><c>Retain</c> or <c>Delete</c>; <c>Retain</c> unless set: <c>destroy</c> lists kept PVCs.</value>
+        /// <value><see cref="RedisRetentionPolicy.Retain"/> unless set.</value>
         [OnChange(ChangeKind.Nothing)]
-        [Choices("Retain", "Delete")]
-        public string RetentionPolicy { get; init; } = "Retain";
+        public RedisRetentionPolicy RetentionPolicy { get; init; }
     }
 
     /// <summary>
@@ -44,7 +43,7 @@ public abstract record RedisStorage
     /// must squash all users to a user that can write, because RedisInfra never changes the owner of a file. The files
     /// stay when a member is removed or everything is destroyed, and a later member with the same name uses them again.
     /// </summary>
-    public sealed record Nfs : RedisStorage
+    public sealed record Nfs : DataStorage
     {
         /// <summary>The NFS server. It can't be changed once the servers exist.</summary>
         /// <value>A host name or address.</value>
@@ -71,9 +70,9 @@ public abstract record RedisStorage
         /// <summary>
         /// The size that Kubernetes shows for each volume. NFS doesn't enforce it, so it can be changed at any time.
         /// </summary>
-        /// <value>Bytes; 8Gi unless set.</value>
-        [OnChange(ChangeKind.Live)]
-        public Input<Quantity> Size { get; init; } = Quantity.Gibibytes(8);
+        /// <value>A size such as 2Gi; 8Gi unless set.</value>
+        [OnChange(ChangeKind.Live), Amount]
+        public Input<string> Size { get; init; } = "8Gi";
 
         /// <summary>The mount options.</summary>
         /// <value>
@@ -85,11 +84,11 @@ public abstract record RedisStorage
     }
 
     /// <summary>A folder on the node that is deleted with the pod. The data then survives only on replicas.</summary>
-    public sealed record Ephemeral : RedisStorage
+    public sealed record Ephemeral : DataStorage
     {
         /// <summary>The amount that a pod can write before Kubernetes evicts it.</summary>
-        /// <value>Bytes; no limit unless set.</value>
-        [OnChange(ChangeKind.Restart)]
-        public Input<Quantity>? SizeLimit { get; init; }
+        /// <value>A size such as 2Gi; no limit unless set.</value>
+        [OnChange(ChangeKind.Restart), Amount]
+        public Input<string>? SizeLimit { get; init; }
     }
 }
