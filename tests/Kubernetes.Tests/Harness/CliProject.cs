@@ -52,6 +52,9 @@ internal sealed partial class CliProject : IAsyncDisposable
         ["PULUMI_STACK"] = null,
     };
 
+    /// <summary>The <c>redisinfra</c> that runs the commands.</summary>
+    public string Tool { get; set; } = CliRun.Launcher;
+
     /// <summary>Whether commands go to plain <c>pulumi</c>. <see cref="UsePlainPulumiAsync"/> prepares that.</summary>
     public bool IsPlain { get; set; }
 
@@ -189,7 +192,7 @@ internal sealed partial class CliProject : IAsyncDisposable
         return IsPlain
             ? new(
                 "sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)
-            : new(CliRun.Launcher, words, Environment);
+            : new(Tool, words, Environment);
     }
 
     /// <summary>From now on, commands go to plain <c>pulumi</c>, as in docs/reference/command-line.md.</summary>

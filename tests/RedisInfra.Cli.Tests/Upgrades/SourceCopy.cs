@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Tests.Upgrades;
 /// <summary>The product's sources in a temporary folder, from which a test builds another release.</summary>
 internal sealed class SourceCopy : IAsyncDisposable
 {
-    public SourceCopy()
+    public SourceCopy(params IEnumerable<SourcePatch> patches)
     {
         string[] folders = ["components", "infra", "stacks"];
         var sources = folders.SelectMany(folder => SourcesIn(Path.Combine(Repository.Root, folder)));
@@ -13,6 +13,8 @@ internal sealed class SourceCopy : IAsyncDisposable
             Copy(Path.GetRelativePath(Repository.Root, file));
         Copy("global.json");
         Copy(".editorconfig");
+        foreach (var patch in patches)
+            File.WriteAllText(Path.Combine(Folder, patch.Path), patch.ReadPatched(Folder));
     }
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("redisinfra-sources-").FullName;

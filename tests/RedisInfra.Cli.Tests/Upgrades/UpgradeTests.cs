@@ -1,9 +1,15 @@
+using RedisInfra.Cli.Common;
 using RedisInfra.Provider.Pods;
 
 namespace RedisInfra.Cli.Tests.Upgrades;
 
 public sealed class UpgradeTests
 {
+    [Fact]
+    public void NextVersion_Always_HasPatchesThatApply() => Assert.All(
+        NextVersion.NewInput.Concat(NextVersion.NewAgent),
+        patch => Assert.Contains(patch.Code, patch.ReadPatched(Repository.Root)));
+
     /// <summary>Other bytes would restart the pods of all users.</summary>
     [Fact]
     [Trait("Category", "Slow")]
