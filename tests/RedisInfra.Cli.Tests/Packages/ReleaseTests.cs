@@ -3,6 +3,7 @@ using System.Reflection.PortableExecutable;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using RedisInfra.Cli.Common;
+using RedisInfra.Provider.Pods;
 
 namespace RedisInfra.Cli.Tests.Packages;
 
@@ -77,6 +78,10 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
 
         Assert.Equal("pulumi-resource-redisinfra", Path.GetFileName(program));
         Assert.Contains(lines, line => ushort.TryParse(line, out _));
+
+        // With another agent than the tool's, changing between the two would restart all pods.
+        var bytes = await File.ReadAllBytesAsync(program);
+        Assert.All(AgentProgram.Files.Keys, name => Assert.NotEqual(-1, bytes.IndexOf(AgentProgram.Files[name])));
     }
 
     [Theory]
