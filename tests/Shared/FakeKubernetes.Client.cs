@@ -1,8 +1,9 @@
 using System.Net;
-using System.Text.Json;
+using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
@@ -228,8 +229,8 @@ internal sealed partial class FakeKubernetes
         public override async ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            var request = JsonSerializer.Deserialize(buffer.Span, AgentJson.Default.AgentRequest)!;
-            var reply = JsonSerializer.SerializeToUtf8Bytes(await answer(request.Call), AgentJson.Default.AgentReply);
+            var request = Document.Read<AgentRequest>(Encoding.UTF8.GetString(buffer.Span)).Value!;
+            var reply = Encoding.UTF8.GetBytes(Document.Write(await answer(request.Call)));
             await base.WriteAsync(reply, cancellationToken);
             Position = 0;
         }

@@ -4,6 +4,7 @@ using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
@@ -209,7 +210,7 @@ internal sealed class BackupPod
         var agent = pod.Container(PodLayout.Agent, mounts, command);
         agent.Resources = WithDisk(
             ContainerBuilder.Resources(_args.EffectiveResources), settings.Apply(known => known.Size!));
-        agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
+        agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(Document.Write) });
         return agent;
     }
 

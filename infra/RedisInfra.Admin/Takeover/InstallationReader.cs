@@ -154,7 +154,7 @@ public sealed class InstallationReader
                 Marker = ServerMarker.TextOf(replies.TakeoverMarker),
                 AnnouncedHosts = [.. announced.OfType<string>()],
             },
-            Fence = RingFenceText.Read("", ServerMarker.TextOf(replies.FenceMarker)),
+            Fence = RingFenceText.Read("", ServerMarker.TextOf(replies.FenceMarker)).OrFail("its stored ring"),
             Neighbours = members.IsEmpty
                 ? ReplicationNeighbours(candidate, server.Info, server.Clients ?? [])
                 : ClusterNeighbours(candidate, members),

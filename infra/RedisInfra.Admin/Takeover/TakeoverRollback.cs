@@ -32,7 +32,7 @@ public sealed class TakeoverRollback(
             case { Stage: TakeoverStage.Finishing or TakeoverStage.Finished }:
                 throw Refusal(["the old installation was removed"]);
             case { IsFromMarker: true }:
-                throw new DiagnosticException(TakeoverErrors.RecordLost.At(request.Target.Name));
+                throw new DiagnosticException(TakeoverRecord.Lost(request.Target.Name));
             case { IsSourceValidAgain: true }:
                 return record;
         }

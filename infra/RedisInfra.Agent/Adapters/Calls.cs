@@ -1,6 +1,7 @@
 using System.Net;
-using System.Text.Json;
+using System.Text;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Waiting;
@@ -28,7 +29,7 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
     {
         try
         {
-            if (Read(line.Span) is not { Credential: { } credential, Call: { } call })
+            if (Document.Read<AgentRequest>(Encoding.UTF8.GetString(line.Span)).Value is not var (credential, call))
                 return new(AgentOutcome.Unavailable, "its agent is from another version, and doesn't know this call");
             if (!IsPassword(credential, pod.Access.AdminPassword))
             {
@@ -55,20 +56,8 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         return wait.TryUntilAsync(() => pod.Access.Revision == revision, CancellationToken.None);
     }
 
-    private static AgentRequest? Read(ReadOnlySpan<byte> line)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(line, AgentJson.Default.AgentRequest);
-        }
-        catch (Exception exception) when (exception is JsonException or NotSupportedException)
-        {
-            return null;
-        }
-    }
-
     private LineServer.Answer Write(AgentReply reply) => new(
-        [.. JsonSerializer.SerializeToUtf8Bytes(reply, AgentJson.Default.AgentReply), (byte)'\n'],
+        Encoding.UTF8.GetBytes($"{Document.Write(reply)}\n"),
         reply.Body is var (paths, bytes) ? (stream, token) => SendAsync(paths, bytes, stream, token) : null);
 
     private async Task SendAsync(

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using RedisInfra.Agent.Pods;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Adapters;
@@ -23,7 +23,7 @@ internal sealed class JsonLog : IDecisionLog
             if (diagnostics is not null)
             {
                 json.WritePropertyName("diagnostics");
-                json.WriteRawValue(BackupJson.Line(diagnostics));
+                JsonSerializer.Serialize(json, diagnostics, Document.Options);
             }
 
             json.WriteEndObject();

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Diagnostics;
@@ -19,9 +19,8 @@ internal static class NfsTrial
     /// <returns>The exit code. It is 0 with any findings, so that they can't be mistaken for a crash.</returns>
     public static int Run(string json)
     {
-        var findings = Try(JsonSerializer.Deserialize(json, FolderJson.Default.ExportTrial)!, root: "");
-        File.WriteAllText(
-            PodLayout.TerminationLog, JsonSerializer.Serialize(findings, FolderJson.Default.ExportFindings));
+        var findings = Try(Document.Read<ExportTrial>(json).OrFail("the list of exports")!, root: "");
+        File.WriteAllText(PodLayout.TerminationLog, Document.Write(findings));
         return 0;
     }
 
@@ -87,9 +86,8 @@ internal static class NfsTrial
         {
             if (ReadOrNull(() => Directory.GetFileSystemEntries(path)) is [])
                 continue;
-            var record = ReadOrNull(() => JsonSerializer.Deserialize(
-                File.ReadAllText($"{path}/.redisinfra/owner.json"), FolderJson.Default.FolderRecord));
-            yield return (Path.GetFileName(path), record);
+            var text = ReadOrNull(() => File.ReadAllText($"{path}/.redisinfra/owner.json"));
+            yield return (Path.GetFileName(path), Document.Read<FolderRecord>(text).Value);
         }
     }
 
@@ -112,7 +110,7 @@ internal static class NfsTrial
         {
             return read();
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return null;
         }

@@ -2,9 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Adapters;
@@ -13,7 +12,7 @@ namespace RedisInfra.Agent.Adapters;
 /// The protocol between agents. A connection carries one question and one answer. Each is one line: an HMAC with the
 /// password of the deployment's administrator, followed by JSON. Messages contain no secrets, so they aren't encrypted.
 /// </summary>
-internal static partial class PeerProtocol
+internal static class PeerProtocol
 {
     private const int MaxQuestionBytes = 16 * 1024;
 
@@ -61,18 +60,18 @@ internal static partial class PeerProtocol
 
     private static byte[] Encode(Envelope envelope, string password)
     {
-        byte[] json = [.. JsonSerializer.SerializeToUtf8Bytes(envelope, PeerJson.Default.Envelope), .. s_endOfLine];
+        var json = Encoding.UTF8.GetBytes($"{Document.Write(envelope)}\n");
         return [.. Sign(json, password), .. json];
     }
 
-    /// <summary>Null unless the line was signed with this password.</summary>
+    /// <summary>Null unless the line was signed with this password, and is readable.</summary>
     private static Envelope? Decode(ReadOnlySpan<byte> line, string password)
     {
         if (line.Length <= SignatureBytes)
             return null;
         var json = line[SignatureBytes..];
         var isAuthentic = CryptographicOperations.FixedTimeEquals(line[..SignatureBytes], Sign(json, password));
-        return isAuthentic ? JsonSerializer.Deserialize(json, PeerJson.Default.Envelope) : null;
+        return isAuthentic ? Document.Read<Envelope>(Encoding.UTF8.GetString(json)).Value : null;
     }
 
     private static byte[] Sign(ReadOnlySpan<byte> json, string password) =>
@@ -80,9 +79,5 @@ internal static partial class PeerProtocol
 
     /// <param name="Nonce">Random in a question. The answer repeats it, so an old answer can't be replayed.</param>
     /// <param name="Message">The question or the answer.</param>
-    private sealed record Envelope(string Nonce, PeerMessage Message);
-
-    [JsonSourceGenerationOptions(UseStringEnumConverter = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
-    [JsonSerializable(typeof(Envelope))]
-    private sealed partial class PeerJson : JsonSerializerContext;
+    internal sealed record Envelope(string Nonce, PeerMessage Message) : IDocument;
 }

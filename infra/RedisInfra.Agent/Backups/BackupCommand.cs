@@ -2,7 +2,7 @@ using RedisInfra.Agent.Adapters;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Diagnostics;
 
@@ -34,7 +34,9 @@ internal static class BackupCommand
     {
         try
         {
-            await work(BackupJson.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings))!);
+            var settings = Document.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings)).OrRefuse(
+                BackupLayout.Settings, "The Job's configuration", "run redisinfra up --refresh to write it again");
+            await work(settings!);
             return 0;
         }
         catch (DiagnosticException failure)
@@ -49,7 +51,7 @@ internal static class BackupCommand
     public static async Task ListAsync(BackupSettings settings, BackupStore store)
     {
         var rows = BackupListing.RowsOf(await store.ListAsync(), settings);
-        JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
+        JobPod.Log.Write(LogLine.Done, Document.Write(new BackupList(rows)));
     }
 
     /// <summary>A new, empty folder on the scratch volume.</summary>
@@ -74,7 +76,7 @@ internal static class BackupCommand
         var path = JobPod.PathOf(PodLayout.TerminationLog);
         try
         {
-            File.WriteAllText(path, BackupJson.Line(lastLine with { Holds = s_holds }));
+            File.WriteAllText(path, Document.Write(lastLine with { Holds = s_holds }));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -40,7 +40,7 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
                 new(server, $"{info}\n{replies[1].Text}") { Node = NodeTable.Parse(replies[2].Text).Self },
             BackupTopology.Twemproxy => new(server, info)
             {
-                Fence = RingFenceText.Read("", ServerMarker.TextOf(replies[1])),
+                Fence = RingFenceText.Read("", ServerMarker.TextOf(replies[1])).OrFail("its stored ring"),
                 IsRingMoving = ServerMarker.TextOf(replies[2]) != "",
             },
             _ => new(server, info),

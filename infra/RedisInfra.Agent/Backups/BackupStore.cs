@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.Backups.BackupCommand;
@@ -167,9 +168,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
 
     private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
 
-    private Task WriteSignedAsync<T>(string path, T content)
+    private Task WriteSignedAsync<T>(string path, T content) where T : IDocument
     {
-        var json = BackupJson.Write(content);
+        var json = Document.WriteIndented(content);
         return WriteAsync(settings.Target, path, Signer?.Sign(path, json) ?? json);
     }
 

@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
@@ -39,7 +40,7 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
             return null;
 
         var path = $"{folder}/{KeySample.FileName}";
-        await File.WriteAllTextAsync(path, BackupJson.Line(samples));
+        await File.WriteAllTextAsync(path, Document.Write(new SampleFile(samples)));
         return Sha256Of(path);
     }
 
@@ -57,9 +58,8 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
             var path = await store.DownloadAsync(backup, KeySample.FileName, KeySample.FileName);
             if (Sha256Of(path) != sha256)
                 throw new IOException($"{KeySample.FileName} has changed since it was stored");
-            var samples = BackupJson.Read<List<KeySample>>(await File.ReadAllTextAsync(path));
-            var isValid = samples?.TrueForAll(sample => sample?.Names.All(name => name is not null) == true) == true;
-            return isValid ? samples! : throw new IOException($"{KeySample.FileName} is damaged");
+            var stored = Document.Read<SampleFile>(await File.ReadAllTextAsync(path));
+            return [.. stored.OrFail(KeySample.FileName)!.Samples];
         });
     }
 
@@ -161,7 +161,7 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
                 samples.Add(await TakeAsync(master, server, database));
         }
 
-        RequireReadableSize(BackupJson.Line(samples).Length);
+        RequireReadableSize(Document.Write(new SampleFile(samples)).Length);
         return samples;
     }
 
@@ -195,4 +195,6 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
     /// <param name="Items">What a step has found; empty if it has failed.</param>
     /// <param name="Failure">Why all its attempts have failed; null if one has succeeded.</param>
     internal sealed record Outcome<T>(IReadOnlyList<T> Items, string? Failure = null);
+
+    private sealed record SampleFile(IReadOnlyList<KeySample> Samples) : IDocument;
 }

@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Backups.Planning;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Redis.Resp.RespCommand;
@@ -106,7 +106,7 @@ internal sealed class RestoreJournal
     {
         var seconds = $"{(long)RestoreProgress.Lifetime.TotalSeconds}";
         string[] options = onlyIfPresent ? ["EX", seconds, "XX"] : ["EX", seconds];
-        var replies = await SendToAllAsync((record, key) => Create(["SET", key, BackupJson.Line(record), .. options]));
+        var replies = await SendToAllAsync((record, key) => Create(["SET", key, Document.Write(record), .. options]));
         return [.. replies.SelectMany(ofMaster => ofMaster)];
     }
 

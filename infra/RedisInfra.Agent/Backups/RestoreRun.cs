@@ -1,7 +1,7 @@
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -62,7 +62,7 @@ internal sealed class RestoreRun(
             ? planner.Plan(backup, files.Stored, modules)
             : planner.Plan([.. files.All.Select(file => file.Bytes)]);
         plan = settings.Restore!.Scope.Narrow(plan, settings, files.Backup?.Manifest);
-        JobPod.Log.Write(LogLine.Done, BackupJson.Line(plan));
+        JobPod.Log.Write(LogLine.Done, Document.Write(plan));
     }
 
     /// <summary>What the files need according to their manifest, and the declared deployment lacks.</summary>

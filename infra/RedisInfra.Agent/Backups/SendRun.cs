@@ -1,6 +1,7 @@
 using System.Text;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using static RedisInfra.Agent.Backups.BackupCommand;
 
 namespace RedisInfra.Agent.Backups;
@@ -17,7 +18,7 @@ internal static class SendRun
         try
         {
             await using var tunnel = await JobTunnel.AcceptAsync(digest, "downloading");
-            await tunnel.WriteAsync(Encoding.UTF8.GetBytes($"{BackupJson.Line(backup)}\n"));
+            await tunnel.WriteAsync(Encoding.UTF8.GetBytes($"{Document.Write(backup)}\n"));
             foreach (var file in backup.Manifest.Files)
                 await SendAsync(store, backup, file, tunnel);
             // The pod must not end while bytes are still in the tunnel.

@@ -78,7 +78,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         await Task.WhenAll(streams.Select((stream, i) => stream.CopyAsync(files[i], space)));
         var described = await Task.WhenAll(shards.Select((shard, i) => Task.Run(() => Verify(shard, files[i]))));
         return new(
-            BackupManifest.CurrentFormat, time, settings.Deployment, settings.Topology, settings.Image,
+            time, settings.Deployment, settings.Topology, settings.Image,
             settings.IsEncrypted, described)
         {
             Ring = ConsistentSnapshotPlanner.RingOf(masters) is { } ring ? RingFenceText.Lines(ring) : null,

@@ -1,7 +1,6 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Pods;
 
@@ -11,7 +10,7 @@ namespace RedisInfra.Agent.Events;
 /// A copy of the <see cref="EventRecorder"/>'s history. The copy in the pod's memory is for the next agent of this pod,
 /// and the copy on the volume (<see cref="VolumeEventFile"/>) is for the member's next pod.
 /// </summary>
-internal sealed partial class EventFile
+internal sealed class EventFile
 {
     public const string Name = "events.json";
 
@@ -77,7 +76,7 @@ internal sealed partial class EventFile
     public void Save()
     {
         var content = Current;
-        _pod.Files.Write(_path, JsonSerializer.Serialize(content, EventJson.Default.Content));
+        _pod.Files.Write(_path, Document.Write(content));
         _saved = content;
     }
 
@@ -98,27 +97,12 @@ internal sealed partial class EventFile
         _pod.Events.Write(EventNames.AgentRestart, "the agent has restarted, and recorded nothing while it was down");
     }
 
-    /// <summary>Null if the file is missing or damaged, or came with the data of another member.</summary>
+    /// <summary>Null if the file is missing or unreadable, or came with the data of another member.</summary>
     private Content? Read()
     {
-        if (_pod.Files.Read(_path) is not { } json)
-            return null;
-        try
-        {
-            var content = JsonSerializer.Deserialize(json, EventJson.Default.Content);
-            return content?.Owner == Owner && content.History.Events.All(entry => entry is not null) ? content : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        var content = Document.Read<Content>(_pod.Files.Read(_path)).Value;
+        return content?.Owner == Owner ? content : null;
     }
 
-    private sealed record Content(string Owner, EventHistory History, RoleState Role);
-
-    [JsonSourceGenerationOptions(
-        UseStringEnumConverter = true, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true,
-        GenerationMode = JsonSourceGenerationMode.Metadata)]
-    [JsonSerializable(typeof(Content))]
-    private sealed partial class EventJson : JsonSerializerContext;
+    private sealed record Content(string Owner, EventHistory History, RoleState Role) : IDocument;
 }

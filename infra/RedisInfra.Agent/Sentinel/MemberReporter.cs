@@ -27,6 +27,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
         {
             Phase = phase,
             PastTerms = terms.History.Numbers(),
+            HasUnreadableTerms = terms.IsUnreadable,
             IsFromAof = state.IsFromAof,
             HasJoined = state.HasJoined,
             IsLeaving = files.Pod.IsLeaving,

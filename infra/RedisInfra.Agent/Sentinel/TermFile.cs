@@ -1,13 +1,12 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Sentinel;
 
 namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>The terms of a member's data, on the member's volume.</summary>
-internal sealed partial class TermFile
+internal sealed class TermFile
 {
     private readonly IFiles _files;
     private readonly string _path;
@@ -17,15 +16,21 @@ internal sealed partial class TermFile
     {
         _files = pod.Files;
         _path = pod.PathOf(PodLayout.Terms);
-        History = Read() ?? new([]);
+        var stored = Document.Read<TermHistory>(_files.Read(_path));
+        History = stored.Value ?? new([]);
+        IsUnreadable = stored.Flaw is not null;
     }
 
     public TermHistory History { get; private set; }
+
+    /// <inheritdoc cref="MemberReport.HasUnreadableTerms"/>
+    public bool IsUnreadable { get; private set; }
 
     /// <summary>Adds a term, which takes effect at once. <see cref="TrySave"/> writes it to the volume.</summary>
     public void Add(Term term)
     {
         History = History.With(term);
+        IsUnreadable = false;
         _isSaved = false;
     }
 
@@ -33,6 +38,7 @@ internal sealed partial class TermFile
     {
         _files.Delete(_path);
         History = new([]);
+        IsUnreadable = false;
         _isSaved = true;
     }
 
@@ -46,7 +52,7 @@ internal sealed partial class TermFile
             return;
         try
         {
-            _files.Write(_path, JsonSerializer.Serialize(History, TermJson.Default.TermHistory));
+            _files.Write(_path, Document.Write(History));
             _isSaved = true;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -54,21 +60,4 @@ internal sealed partial class TermFile
             // The next step tries again.
         }
     }
-
-    /// <summary>Null if the file is missing or damaged.</summary>
-    private TermHistory? Read()
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(_files.Read(_path) ?? "null", TermJson.Default.TermHistory);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-
-    [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
-    [JsonSerializable(typeof(TermHistory))]
-    private sealed partial class TermJson : JsonSerializerContext;
 }

@@ -1,7 +1,6 @@
-using System.Text.Json;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Agent.Servers;
@@ -96,18 +95,13 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     /// <summary>The flush whose parts are kept; null if there is none.</summary>
     public NotedFlush? ReadKept()
     {
-        try
-        {
-            return _files.Read($"{KeptFolder}/{Record}") is { } text
-                ? JsonSerializer.Deserialize(text, AgentJson.Default.NotedFlush)
-                : null;
-        }
-        catch (JsonException)
-        {
-            // Without their record, the parts would take their room for ever.
-            DeleteKept();
-            return null;
-        }
+        var stored = Document.Read<NotedFlush>(_files.Read($"{KeptFolder}/{Record}"));
+        if (stored.Flaw is not { } flaw)
+            return stored.Value;
+
+        // The parts may be the last copy of some keys, so they stay until the flush expires or is forgotten.
+        var notedAt = _files.List(KeptFolder).First(file => file.Name == Record).Modified;
+        return new(notedAt, Databases: [], new("", 0, "", 0)) { WhyNotKept = $"{KeptFolder}/{Record} {flaw}" };
     }
 
     /// <summary>Whether the kept parts have all bytes up to their flush.</summary>
@@ -138,7 +132,7 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     }
 
     private void Write(string folder, NotedFlush flush) =>
-        _files.Write($"{folder}/{Record}", JsonSerializer.Serialize(flush, AgentJson.Default.NotedFlush));
+        _files.Write($"{folder}/{Record}", Document.Write(flush));
 
     private void LinkPart(string name) => _files.Link($"{data.AofFolder}/{name}", $"{CurrentFolder}/{name}");
 

@@ -29,7 +29,7 @@ internal sealed class ServerFiles
         Data = new DataFolder(pod);
         Cluster = new ClusterFiles(this);
         // Guids come from the kernel's random source, and need no library for cryptography.
-        State = StateFile.Read(pod, StateFile.Default.ServerState)
+        State = StateFile.Read<ServerState>(pod)
             ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
         MaxMemory = MemoryShare.MaxMemoryOf(Config, State.MemoryShare ?? "");
     }
@@ -121,7 +121,7 @@ internal sealed class ServerFiles
     public void Save(ServerState state)
     {
         if (state != State)
-            StateFile.Write(Pod, state, StateFile.Default.ServerState);
+            StateFile.Write(Pod, state);
         if (state.MemoryShare is { } share && share != State.MemoryShare)
             MaxMemory = MemoryShare.MaxMemoryOf(Config, share);
         State = state;

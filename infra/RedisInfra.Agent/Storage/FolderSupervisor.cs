@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Events;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Agent.Storage.Planning;
 using RedisInfra.Agent.Zookeeper;
 using RedisInfra.Contract.Events;
@@ -168,7 +169,7 @@ internal sealed class FolderSupervisor : Supervisor
         if (_kind != ServerKind.Server || assignment.Members.Count == 0)
             return false;
         var isDeclared = assignment.Members.Contains(Pod.Variable(PodLayout.Member));
-        return !isDeclared && _folders.Any(folder => folder.ReadRecord() is null);
+        return !isDeclared && _folders.Any(folder => folder.ReadRecord().Value is null);
     }
 
     /// <summary>
@@ -271,7 +272,7 @@ internal sealed class FolderSupervisor : Supervisor
     {
         if (_kind == ServerKind.Zookeeper)
             return [.. new ZookeeperFiles(Pod).FindServers()];
-        var process = StateFile.Read(Pod, StateFile.Default.ServerState)?.Process;
+        var process = StateFile.Read<ServerState>(Pod)?.Process;
         return Pod.Processes.IsRunning(process) ? [process.Id] : [];
     }
 

@@ -1,8 +1,8 @@
 using System.IO.Enumeration;
-using System.Text.Json;
 using RedisInfra.Agent.Events;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Zookeeper;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
 
@@ -57,10 +57,13 @@ internal sealed class OwnedFolder
     /// Reads the mounted assignment; null if there is none. The owner's namespace is set to this pod's namespace, so a
     /// copy of the Kubernetes objects in another namespace owns no folder.
     /// </summary>
+    /// <exception cref="IOException">The assignment is unreadable.</exception>
     public static FolderAssignment? ReadAssignment(Pod pod)
     {
         var json = pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
-        if (FolderAssignment.Parse(json) is not { } assignment)
+        var assignment = Document.Read<FolderAssignment>(json)
+            .OrFail("run redisinfra up, because the Secret that assigns the data folders");
+        if (assignment is null)
             return null;
         return assignment with { Owner = assignment.Owner with { Namespace = pod.Variable(PodLayout.PodNamespace) } };
     }
@@ -86,25 +89,17 @@ internal sealed class OwnedFolder
             .Select(file => $"{file.Name} {file.Length}")
             .Order(StringComparer.Ordinal)
             .ToList();
+        var record = ReadRecord();
         return new(Member, _mountPath)
         {
-            Record = ReadRecord(),
+            Record = record.Value,
+            RecordFlaw = record.Flaw,
+            IsRecordNewer = record.IsNewer,
             DataFiles = files.Count == 0 ? null : string.Join(", ", files),
         };
     }
 
-    /// <summary>Null if the file is missing, or isn't a record.</summary>
-    public FolderRecord? ReadRecord()
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(_pod.Files.Read(RecordFile) ?? "null", FolderJson.Default.FolderRecord);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public Parsed<FolderRecord> ReadRecord() => Document.Read<FolderRecord>(_pod.Files.Read(RecordFile));
 
     /// <summary>
     /// Writes a record with a new id, which invalidates all permits that the user has given for the folder.
@@ -116,8 +111,7 @@ internal sealed class OwnedFolder
             Members = assignment.Members,
         });
 
-    public void Write(FolderRecord record) =>
-        _pod.Files.Write(RecordFile, JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
+    public void Write(FolderRecord record) => _pod.Files.Write(RecordFile, Document.Write(record));
 
     /// <summary>Moves the data into a subfolder. Nothing is deleted.</summary>
     /// <returns>The subfolder.</returns>

@@ -35,10 +35,10 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
 
     private static void Update(OwnedFolder folder, FolderAssignment assignment, DataNeeds? needs)
     {
-        var record = folder.ReadRecord();
+        var record = folder.ReadRecord().Value;
         if (record is null)
         {
-            // Somebody has emptied the folder under the running server.
+            // Somebody has deleted or damaged the record under the running server.
             if (folder.Lease.IsOwn)
                 folder.Claim(assignment, needs);
             return;

@@ -1,6 +1,6 @@
-using System.Text.Json;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Twemproxy.Planning;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Twemproxy;
@@ -37,12 +37,9 @@ internal sealed class ProxyKills(Pod pod)
 
         History = History.Add(pod.Processes.ReadEnd(first.Key), observation.IsUp, pod.Time.GetUtcNow());
         pod.Log.Write("ended", $"{first.Value} {History.Last}");
-        pod.Files.Write(pod.PathOf(HistoryFile), JsonSerializer.Serialize(History, StateFile.Default.KillHistory));
+        pod.Files.Write(pod.PathOf(HistoryFile), Document.Write(History));
     }
 
-    private static KillHistory ReadHistory(Pod pod)
-    {
-        var json = pod.Files.Read(pod.PathOf(HistoryFile)) ?? "null";
-        return JsonSerializer.Deserialize(json, StateFile.Default.KillHistory) ?? KillHistory.Empty;
-    }
+    private static KillHistory ReadHistory(Pod pod) =>
+        Document.Read<KillHistory>(pod.Files.Read(pod.PathOf(HistoryFile))).Value ?? KillHistory.Empty;
 }

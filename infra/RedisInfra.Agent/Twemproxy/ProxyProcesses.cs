@@ -27,7 +27,7 @@ internal sealed class ProxyProcesses(Pod pod)
     /// agent never used may be outdated by now.
     /// </summary>
     public ProxyState State { get; private set; } =
-        StateFile.Read(pod, StateFile.Default.ProxyState) is { Nutcrackers: [_, ..] } saved ? saved : new();
+        StateFile.Read<ProxyState>(pod) is { Nutcrackers: [_, ..] } saved ? saved : new();
 
     public ProxyConfiguration DesiredConfiguration => new(
         State, ReadAccess(), _folder, int.Parse(pod.Variable(PodLayout.StatsPort), CultureInfo.InvariantCulture),
@@ -55,7 +55,7 @@ internal sealed class ProxyProcesses(Pod pod)
 
     public void Save(ProxyState state)
     {
-        StateFile.Write(pod, state, StateFile.Default.ProxyState);
+        StateFile.Write(pod, state);
         State = state;
     }
 

@@ -28,7 +28,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
     private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
     {
-        Certificates = StateFile.Read(pod, StateFile.Default.CertificateRotation),
+        Certificates = StateFile.Read<CertificateRotation>(pod),
         CheckObstacle = NotReadYet,
     };
 
@@ -304,7 +304,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         var folder = Pod.PathOf(PodLayout.TlsFolder);
         Pod.Files.Write($"{folder}/trust.pem", next.Used.CaCertificate);
         Pod.Files.Write($"{folder}/server.pem", $"{next.Used.Key}\n{next.Used.Certificate}\n");
-        StateFile.Write(Pod, next, StateFile.Default.CertificateRotation);
+        StateFile.Write(Pod, next);
         if (_state.Certificates is not null)
             Pod.Log.Write("reload", "certificates have changed");
         _state = _state with { Certificates = next };

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Backups;
@@ -35,7 +35,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         list.SetAction(async (parsed, cancellationToken) =>
         {
             var result = await _jobs.RunAsync(parsed, [BackupLayout.ListCommand], cancellationToken);
-            var rows = BackupJson.Read<List<BackupRow>>(result.Reason)!;
+            var rows = Document.Read<BackupList>(result.Reason).OrFail("the Job's result")!.Backups;
             return await _jobs.WriteAsync(parsed, new { Backups = rows }, () => BackupTable.Show(console, rows));
         });
         run.SetAction((parsed, cancellationToken) =>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
@@ -60,7 +61,8 @@ internal sealed class BackupDownload(string parent)
 
             await File.WriteAllTextAsync(
                 Path.Combine(partial, BackupManifest.FileName),
-                BackupJson.Write(manifest with { IsEncrypted = false, KeyFingerprint = null }), cancellationToken);
+                Document.WriteIndented(manifest with { IsEncrypted = false, KeyFingerprint = null }),
+                cancellationToken);
             Directory.Move(partial, Folder);
         }
         catch
@@ -80,7 +82,7 @@ internal sealed class BackupDownload(string parent)
         Stream tunnel, CancellationToken cancellationToken)
     {
         var line = await ReadLineAsync(tunnel, cancellationToken);
-        if (BackupJson.Read<StoredBackup>(line) is not { Manifest: { } manifest } backup)
+        if (Document.Read<StoredBackup>(line).OrFail("the Job's answer") is not { Manifest: { } manifest } backup)
             throw new IOException("the Job has sent no manifest");
         if (!manifest.Files.Select(file => file.Name).Append(backup.Id).All(ManifestRules.IsFileName))
             throw BackupTransfer.Failure(backup.Id, "its manifest names a file in another folder");

@@ -1,10 +1,11 @@
 using System.CommandLine;
+using System.Text.Json;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Errors;
@@ -16,6 +17,8 @@ namespace RedisInfra.Cli.Backups;
 /// <summary>The options that the backup commands share, and how they run a Job and show its result.</summary>
 internal sealed class BackupJobRunner(IAnsiConsole console)
 {
+    private static readonly JsonSerializerOptions s_json = new(Document.Options) { WriteIndented = true };
+
     public Option<string?> Stack { get; } = StackOption.Create();
 
     public Option<bool> Json { get; } =
@@ -87,7 +90,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     public async Task<int> WriteAsync(ParseResult parsed, object document, Action show)
     {
         if (parsed.GetValue(Json))
-            await parsed.InvocationConfiguration.Output.WriteAsync(BackupJson.Write(document));
+            await parsed.InvocationConfiguration.Output.WriteLineAsync(JsonSerializer.Serialize(document, s_json));
         else
             show();
         return ExitCodes.Done;

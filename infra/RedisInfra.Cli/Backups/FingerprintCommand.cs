@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Text.Json;
+using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
@@ -23,7 +25,9 @@ internal static class FingerprintCommand
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var fingerprint = new BackupSigner(ReadKey(parsed.GetValue(file))).Fingerprint;
-            var text = parsed.GetValue(json) ? BackupJson.Write(new { Fingerprint = fingerprint }) : $"{fingerprint}\n";
+            var text = parsed.GetValue(json)
+                ? JsonSerializer.Serialize(new { Fingerprint = fingerprint }, JsonText.Options) + "\n"
+                : $"{fingerprint}\n";
             await parsed.InvocationConfiguration.Output.WriteAsync(text.AsMemory(), cancellationToken);
             return ExitCodes.Done;
         });

@@ -3,7 +3,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Placement;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Backups;
@@ -72,18 +72,21 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
 
     public async Task AbandonAsync(CancellationToken cancellationToken)
     {
-        if (await inputs.ReadRecordAsync(deployment.Client, cancellationToken) is not { } record)
+        var record = await inputs.ParseRecordAsync(deployment.Client, cancellationToken);
+        if (record.IsAbsent)
         {
             Show($"{Name} has no unfinished restore.");
             return;
         }
 
-        Show($"Gives up the restore of {record.Plan.Summary}. New backups will have only the keys that are there.");
+        var subject = record.Value is { } known ? $"of {known.Plan.Summary}" : $"whose record {record.Flaw}";
+        Show($"Gives up the restore {subject}. New backups will have only the keys that are there.");
         await _approval.RequireYesAsync(Name, "Give the restore up?", cancellationToken);
         await inputs.AbandonAsync(deployment.Client, cancellationToken);
         if (await _servers.TellAsync(new AgentCall.AbandonRestore(), pods: null, cancellationToken) is [_, ..] failed)
             Show($"These servers may keep the raised maxmemory of a restore: {Amounts.List(failed)}.");
-        Show(record.Choice is null ? "The restore has ended. Remove restore, and run up." : "The restore has ended.");
+        var isDeclared = record.Value is { Choice: null };
+        Show(isDeclared ? "The restore has ended. Remove restore, and run up." : "The restore has ended.");
     }
 
     public async Task ForgetFlushAsync(CancellationToken cancellationToken)
@@ -183,16 +186,17 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
         if (Backups is null)
             return [];
         var job = BackupJob.From(await Backups.GetAsync(deployment.Client, Backups.CronJob, cancellationToken));
-        return await ReadAsync<List<BackupRow>>(job with { Owner = null }, BackupLayout.ListCommand, cancellationToken);
+        var list = await ReadAsync<BackupList>(job with { Owner = null }, BackupLayout.ListCommand, cancellationToken);
+        return [.. list.Backups];
     }
 
     private async Task<T> ReadAsync<T>(BackupJob job, string command, CancellationToken cancellationToken)
-        where T : class
+        where T : class, IDocument
     {
         var result = await JobProgress.ShowAsync(
             console, hasBar: true,
             progress => job.RunAsync(deployment.Client, [command], progress.Report, cancellationToken));
-        return BackupJson.Read<T>(result.Reason) ?? throw new IOException($"The Job has printed: {result.Reason}");
+        return Document.Read<T>(result.Reason).OrFail("The Job's result")!;
     }
 
     private async Task<string> RunJobAsync(RestoreRecord record, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
@@ -143,6 +144,10 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         try
         {
             return (await takeover.ReadProgressAsync(cancellationToken)).Findings();
+        }
+        catch (DiagnosticException failure) when (failure.Has(SharedErrors.RecordUnusable))
+        {
+            return [new(HealthLevel.Unknown, failure.Diagnostics[0])];
         }
         catch (IOException failure)
         {

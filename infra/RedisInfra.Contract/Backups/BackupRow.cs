@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Contract.Backups;
 
@@ -43,3 +44,6 @@ public sealed record BackupRow(
     /// <summary>Sentences about the drop of keys after which the backup is held; null if it isn't held.</summary>
     public string? Held { get; init; }
 }
+
+/// <summary>The result of the Job that lists backups.</summary>
+public sealed record BackupList(IReadOnlyList<BackupRow> Backups) : IDocument;

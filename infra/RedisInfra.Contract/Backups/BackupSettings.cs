@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Contract.Backups;
@@ -14,7 +15,7 @@ namespace RedisInfra.Contract.Backups;
 /// <param name="Keep">Which backups are kept.</param>
 public sealed record BackupSettings(
     string Deployment, BackupTopology Topology, IReadOnlyList<BackupServer> Servers, string Image, string Target,
-    Retention Keep)
+    Retention Keep) : IDocument
 {
     /// <summary>The same folder in messages, such as "s3://bucket/orders".</summary>
     public string Place { get; init; } = Target;

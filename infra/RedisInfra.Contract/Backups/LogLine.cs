@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Contract.Backups;
@@ -5,7 +6,7 @@ namespace RedisInfra.Contract.Backups;
 /// <summary>A line of the agent's log in a Job.</summary>
 /// <param name="Decision">What the agent does.</param>
 /// <param name="Reason">Why, or the result.</param>
-public sealed record LogLine(string Decision, string Reason)
+public sealed record LogLine(string Decision, string Reason) : IDocument
 {
     /// <summary>The decisions with which a Job ends.</summary>
     public const string Done = "done";

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Contract.Backups;
 
@@ -8,7 +9,7 @@ namespace RedisInfra.Contract.Backups;
 /// <param name="Data">
 /// The server's data a second before. Its size is the length of the AOF up to the flush, and it has no name.
 /// </param>
-public sealed record NotedFlush(DateTimeOffset Time, IReadOnlyList<int> Databases, BackupFile Data)
+public sealed record NotedFlush(DateTimeOffset Time, IReadOnlyList<int> Databases, BackupFile Data) : IDocument
 {
     /// <summary>How long an agent keeps a flush.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);

@@ -1,10 +1,12 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Contract.Backups;
 
 /// <summary>A restore that can be done.</summary>
 /// <param name="Summary">Such as "backup 20261225T180000Z-3f9a1c of shop/orders: 1,234 keys in 1.5 MiB".</param>
 /// <param name="Time">The time that it is expected to take.</param>
 /// <param name="ServerMemory">The bytes of memory that the temporary server needs; an estimate for plain files.</param>
-public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemory)
+public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemory) : IDocument
 {
     /// <summary>Slower than in docs/explanation/benchmarks.md, which has no network, replicas or AOF.</summary>
     private const double KeysPerSecond = 75_000;

@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Cluster;
 
-/// <summary>What agents tell each other about a member of a Redis Cluster. Names in JSON never change.</summary>
+/// <summary>What agents tell each other about a member of a Redis Cluster.</summary>
 internal sealed record ClusterMemberStatus
 {
     /// <summary>The member may have data, but its server doesn't answer, or is still loading.</summary>

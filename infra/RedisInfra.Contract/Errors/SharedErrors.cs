@@ -15,6 +15,13 @@ public static class SharedErrors
         Remedy: "On the NFS server, export the folder with rw. Make the pod's user the owner of the folder, or let the "
             + "export squash all users to its owner.");
 
+    public static readonly DiagnosticDescriptor RecordUnusable = new(
+        "RI5010",
+        Text: "A record that this step depends on is lost, is damaged, or is from a newer version of RedisInfra.",
+        Cause: "",
+        Remedy: "Use the newest version of RedisInfra that was used for this deployment. The message says how to go "
+            + "on without the record.");
+
     public static readonly DiagnosticDescriptor NoConsistentSnapshot = new(
         "RI7001",
         Text: "The backup couldn't take the snapshots of all shards at the same moment.",

@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Events;
 
-/// <summary>The latest events of one member. Names in JSON never change.</summary>
+/// <summary>The latest events of one member.</summary>
 /// <param name="BeganAt">When the first agent that has contributed to this history started.</param>
 /// <param name="Events">The events, the oldest first.</param>
 public sealed record EventHistory(DateTimeOffset BeganAt, IReadOnlyList<PodEvent> Events)

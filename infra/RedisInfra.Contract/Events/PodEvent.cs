@@ -1,10 +1,9 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Contract.Events;
 
-/// <summary>Something that the agent of a pod has decided or observed. Names in JSON never change.</summary>
+/// <summary>Something that the agent of a pod has decided or observed.</summary>
 /// <param name="Time">When the agent recorded the event, on the clock of the pod's node.</param>
 /// <param name="Name">One of <see cref="EventNames"/>, or the name of a decision, such as "force-promotion".</param>
 /// <param name="Reason">What has happened and why, as a clause for people.</param>
@@ -12,7 +11,6 @@ public sealed record PodEvent(DateTimeOffset Time, string Name, string Reason)
 {
     private const int MaxReasonLength = 400;
 
-    [JsonIgnore]
     public EventKind Kind => EventNames.KindOf(Name);
 
     /// <summary>Creates the event for a line of the agent's log, without the parts that must not be kept.</summary>

@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Placement;
 
-/// <summary>What an agent tells the coordinator about its member. The names in JSON never change.</summary>
+/// <summary>What an agent tells the coordinator about its member.</summary>
 /// <param name="View">A digest of the roles and slots of all members, as this member knows them.</param>
 /// <param name="ReadyFor">How long the member has been ready, and a current copy, without a break.</param>
 internal sealed record AgentRoleReport(RoleReport Role, string View, TimeSpan ReadyFor)

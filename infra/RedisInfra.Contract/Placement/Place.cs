@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Placement;
 
-/// <summary>Where a pod runs. Agents send this record to each other, so the names in JSON never change.</summary>
+/// <summary>Where a pod runs. Agents send this record to each other.</summary>
 /// <param name="Node">The name of the Kubernetes node.</param>
 /// <param name="Zone">The node's label topology.kubernetes.io/zone; null if the node has none.</param>
 public sealed record Place(string Node, string? Zone)

@@ -6,7 +6,7 @@ namespace RedisInfra.Contract.Placement;
 
 /// <summary>
 /// What the spreading of masters must know about a member of a Redis Cluster. Its size doesn't grow with the cluster.
-/// Agents send this record to each other, so the names in JSON never change.
+/// Agents send this record to each other.
 /// </summary>
 /// <param name="Id">The member's node id.</param>
 /// <param name="MasterId">The node id of the member's master; null for a master.</param>

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Contract.Sentinel;
 
-/// <summary>What agents tell each other about a member. Names in JSON never change.</summary>
+/// <summary>What agents tell each other about a member.</summary>
 /// <param name="Host">The member's host name.</param>
 /// <param name="Phase">
 /// The state of the member's server. Unless the server is running, the other properties describe the last time that it
@@ -15,6 +15,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// The numbers of the last terms that the member's data has been in; null if its agent didn't answer.
     /// </summary>
     public IReadOnlyList<long>? PastTerms { get; init; }
+
+    /// <summary>Whether the file with the member's terms is unreadable, so that its data may have any age.</summary>
+    public bool HasUnreadableTerms { get; init; }
 
     /// <summary>Whether the member is a master.</summary>
     public bool IsMaster { get; init; }

@@ -1,6 +1,6 @@
 namespace RedisInfra.Contract.Sentinel;
 
-/// <summary>What agents tell each other about a Sentinel that monitors the set. Names in JSON never change.</summary>
+/// <summary>What agents tell each other about a Sentinel that monitors the set.</summary>
 /// <param name="Address">The Sentinel's address and identity.</param>
 /// <param name="Term">The master that the Sentinel gives to clients, and its configuration epoch.</param>
 public sealed record SentinelReport(SentinelAddress Address, Term Term)

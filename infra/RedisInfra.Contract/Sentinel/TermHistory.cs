@@ -1,10 +1,12 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Contract.Sentinel;
 
 /// <summary>
 /// The last terms of a member's data. They are stored in a file beside the data, where no client can write.
 /// </summary>
 /// <param name="Terms">The latest first.</param>
-public sealed record TermHistory(IReadOnlyList<Term> Terms)
+public sealed record TermHistory(IReadOnlyList<Term> Terms) : IDocument
 {
     private const int MaxTerms = 16;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Contract.Storage;
 
 /// <summary>
@@ -10,6 +12,7 @@ namespace RedisInfra.Contract.Storage;
 /// The locations of the folders that the deployment already has on the exports, as ranges: "nfs:/x/a-{0..9}".
 /// </param>
 public sealed record ExportFindings(IReadOnlyList<string> Faults, int FaultCount, IReadOnlyList<string> Folders)
+    : IDocument
 {
     /// <summary>The folders with the names of its members that have the files of somebody else, as ranges.</summary>
     public IReadOnlyList<string> ForeignFolders { get; init; } = [];

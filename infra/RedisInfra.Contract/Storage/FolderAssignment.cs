@@ -1,4 +1,4 @@
-using System.Text.Json;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Contract.Storage;
 
@@ -8,7 +8,7 @@ namespace RedisInfra.Contract.Storage;
 /// Identifies the installation, which lasts from the time when the servers last began with empty folders. The id starts
 /// with that time, as in "20261229-1432-3f9a12", so later installations sort last.
 /// </param>
-public sealed record FolderAssignment(FolderOwner Owner, string Installation)
+public sealed record FolderAssignment(FolderOwner Owner, string Installation) : IDocument
 {
     /// <summary>The declared members.</summary>
     public IReadOnlyList<string> Members { get; init; } = [];
@@ -23,22 +23,6 @@ public sealed record FolderAssignment(FolderOwner Owner, string Installation)
     /// The maxmemory in bytes of servers whose data was checked while they ran, before a restart with less memory.
     /// </summary>
     public IReadOnlyList<long> CheckedMaxMemory { get; init; } = [];
-
-    /// <summary>Parses the JSON; null if the string is null, or isn't a complete assignment.</summary>
-    public static FolderAssignment? Parse(string? json)
-    {
-        try
-        {
-            var assignment = JsonSerializer.Deserialize(json ?? "null", FolderJson.Default.FolderAssignment);
-            var isComplete = assignment is
-            { Members: not null, FormerClusters: not null, Permits: not null, CheckedMaxMemory: not null };
-            return isComplete ? assignment : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 
     /// <summary>Whether a record names this deployment as the owner, in this cluster or before a move.</summary>
     public bool Owns(FolderRecord record)

@@ -5,8 +5,14 @@ namespace RedisInfra.Contract.Storage;
 /// <param name="Path">Where its pod mounts the folder: "/data", or "/log" for ZooKeeper.</param>
 public sealed record FolderReport(string Member, string Path)
 {
-    /// <summary>The folder's record; null if it has none, or the file isn't a record.</summary>
+    /// <summary>The folder's record; null if it has none, or if the record is unreadable.</summary>
     public FolderRecord? Record { get; init; }
+
+    /// <summary>Why the record is unreadable, as a clause that follows its name; otherwise null.</summary>
+    public string? RecordFlaw { get; init; }
+
+    /// <summary>Whether the record is unreadable because a newer version has written it.</summary>
+    public bool IsRecordNewer { get; init; }
 
     /// <summary>The names and sizes of the files that a server would load; null if there are none.</summary>
     public string? DataFiles { get; init; }

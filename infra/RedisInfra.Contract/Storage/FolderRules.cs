@@ -63,6 +63,10 @@ public static class FolderRules
     private static Misfit? OtherOrigin(FolderReport folder, FolderAssignment assignment)
     {
         var hasData = folder.DataFiles is not null;
+
+        // A torn record of an empty folder protects nothing, but a newer version may know other kinds of data files.
+        if (folder.RecordFlaw is { } flaw && (hasData || folder.IsRecordNewer))
+            return new(MisfitKind.NoRecord, $"the record of the folder's owner {flaw}");
         if (folder.Record is not { } record)
             return hasData ? new(MisfitKind.NoRecord, "the folder has data, and no record of its owner") : null;
 

@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Contract.Twemproxy;
 
 /// <summary>
 /// Writes and reads a fence as servers store it: a line "7 open" or "7 closed", the ring's lines as in nutcracker.yml,
-/// and perhaps "other:" with the lines of that ring.
+/// and perhaps "other:" with the lines of that ring. Every line can decide where keys are, so an unknown line makes
+/// the text unreadable. A later format therefore only needs a line with its number.
 /// </summary>
 public static class RingFenceText
 {
@@ -43,9 +45,11 @@ public static class RingFenceText
         return head + Lines(fence.Ring) + (fence.Other is { } other ? $"{Other}\n{Lines(other)}" : "");
     }
 
-    /// <summary>Reads the value; null if it isn't a fence.</summary>
-    /// <param name="text">The stored form of a fence.</param>
-    public static RingFence? Read(string pool, string text)
+    /// <summary>Reads the stored form of a fence, which is "" on a server without a fence.</summary>
+    public static Parsed<RingFence> Read(string pool, string text) =>
+        text == "" ? Parsed<RingFence>.Absent : Parsed<RingFence>.Existing(Parse(pool, text));
+
+    private static RingFence? Parse(string pool, string text)
     {
         var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var head = lines.Length == 0 ? [] : lines[0].Split(' ');
@@ -67,12 +71,12 @@ public static class RingFenceText
         return other is null ? null : new RingFence(generation, isClosed, ring, other);
     }
 
-    /// <summary>
-    /// Reads the fence with the highest generation; null if no text is a fence. Each shard stores the whole ring, so
-    /// equal texts are only parsed once.
-    /// </summary>
-    public static RingFence? ReadNewest(string pool, IEnumerable<string> texts) =>
-        texts.Distinct().Select(text => Read(pool, text)).MaxBy(fence => fence?.Generation);
+    /// <summary>Reads the fences of shards. Each has the whole ring, so equal texts are only parsed once.</summary>
+    public static List<Parsed<RingFence>> ReadAll(string pool, IReadOnlyList<string> texts)
+    {
+        var fences = texts.Distinct().ToDictionary(text => text, text => Read(pool, text));
+        return [.. texts.Select(text => fences[text])];
+    }
 
     /// <summary>Reads <see cref="Lines"/>; null if they aren't a ring.</summary>
     public static RingPool? ReadLines(string name, IEnumerable<string> lines)

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -88,12 +88,12 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     public static bool HasSucceeded(V1Job job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
 
     /// <summary>The settings of a Job that was found in the cluster; null if they can't be read.</summary>
-    public BackupSettings? ReadSettings() => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
+    public BackupSettings? ReadSettings() => Document.Read<BackupSettings>(VariableIn(Spec)?["value"].Text()).Value;
 
     /// <summary>The same Job with other settings, and with the deadline and the disk space that they name.</summary>
     public BackupJob With(BackupSettings settings) => Changed(spec =>
     {
-        VariableIn(spec)!["value"] = BackupJson.Line(settings);
+        VariableIn(spec)!["value"] = Document.Write(settings);
         if (settings.Size is { } size)
             JobSizes.Apply(spec, AgentIn(spec), size);
     });

@@ -1,6 +1,6 @@
 using k8s.Models;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.History;
 
@@ -59,7 +59,7 @@ public static class CronJobs
         pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.Agent)?.State?.Terminated;
 
     private static LogLine? TerminationMessageOf(V1Pod? pod) =>
-        BackupJson.Read<LogLine>(EndOfAgent(pod)?.Message ?? "");
+        Document.Read<LogLine>(EndOfAgent(pod)?.Message).Value;
 
     private static bool HasFailed(V1Job job) =>
         job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;

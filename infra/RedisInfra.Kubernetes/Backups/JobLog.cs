@@ -1,5 +1,5 @@
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Kubernetes.Backups;
 
@@ -25,6 +25,6 @@ internal static class JobLog
     private static LogLine? ParseLastLine(string log)
     {
         var lines = log.TrimEnd();
-        return BackupJson.Read<LogLine>(lines[(lines.LastIndexOf('\n') + 1)..]);
+        return Document.Read<LogLine>(lines[(lines.LastIndexOf('\n') + 1)..]).Value;
     }
 }

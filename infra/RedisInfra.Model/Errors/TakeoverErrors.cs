@@ -167,12 +167,6 @@ public static class TakeoverErrors
         Remedy: "Only the deployment has the writes since the switch. Save those that you need, and then take the "
             + "deployment out of the stack: see docs/how-to/take-over.md#back-to-the-old-servers.");
 
-    public static readonly DiagnosticDescriptor RecordLost = new(
-        "RI8038",
-        Text: "The servers have taken over a source, but the Secret with the takeover's record is missing.",
-        Cause: "The old servers can neither be checked nor started without that record.",
-        Remedy: "See docs/how-to/take-over.md#a-lost-record.");
-
     public static readonly DiagnosticDescriptor RolloutSuspended = new(
         "RI8040",
         Text: "The pod template of this old workload has changed, and its rollout stays suspended after the rollback.",

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Model.Shared;
 
@@ -14,17 +14,9 @@ public static class SpecJson
     /// <summary>The name of the input that holds a resource's record.</summary>
     public const string InputName = "spec";
 
-    /// <summary>The options of the serializer.</summary>
-    public static JsonSerializerOptions Options { get; } = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { KeepOnlyData } },
-    };
+    /// <summary>The rules of documents, except that an unknown property is an error.</summary>
+    public static JsonSerializerOptions Options { get; } =
+        new(Document.Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow };
 
     /// <summary>Writes a record. Nulls and computed properties are left out.</summary>
     public static JsonElement Write<T>(T record) => JsonSerializer.SerializeToElement(record, Options);
@@ -36,21 +28,4 @@ public static class SpecJson
     /// <inheritdoc cref="Read{T}"/>
     public static object Read(JsonNode? json, Type type) =>
         json.Deserialize(type, Options) ?? throw new JsonException("The value is missing.");
-
-    private static void KeepOnlyData(JsonTypeInfo type)
-    {
-        if (type.Kind != JsonTypeInfoKind.Object)
-            return;
-
-        foreach (var property in type.Properties.ToList())
-        {
-            var isComputed = property.Set is null && property.AssociatedParameter is null;
-            if (isComputed)
-                type.Properties.Remove(property);
-
-            // Pulumi doesn't tell null from absent.
-            if (property.IsSetNullable)
-                property.IsRequired = false;
-        }
-    }
 }

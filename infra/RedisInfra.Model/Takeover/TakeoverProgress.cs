@@ -105,7 +105,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
     private IEnumerable<Finding> Faults()
     {
         if (Record is { IsFromMarker: true })
-            yield return new(HealthLevel.Unknown, TakeoverErrors.RecordLost.At(Where));
+            yield return new(HealthLevel.Unknown, TakeoverRecord.Lost(Where));
 
         foreach (var (service, diversion, _) in Source.Services)
         {

@@ -1,5 +1,8 @@
+using RedisInfra.Contract.Documents;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;
 
@@ -9,6 +12,7 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Fence">The takeover's fence.</param>
 /// <param name="Old">The servers that may have this fence, and their Sentinels.</param>
 public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFence Fence, IReadOnlyList<OldServer> Old)
+    : IDocument
 {
     /// <summary>
     /// The write counters that the target's masters have as long as only the copy has written to them.
@@ -57,6 +61,12 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
 
     /// <summary>Whether a rollback has made the source the valid side.</summary>
     public bool IsSourceValidAgain => Stage is TakeoverStage.RollingBack or TakeoverStage.RolledBack;
+
+    /// <summary>The finding for a record that <see cref="IsFromMarker"/>.</summary>
+    public static Diagnostic Lost(string where) => SharedErrors.RecordUnusable.At(
+        where, "The servers have taken over a source, but the Secret with the takeover's record is missing.",
+        cause: "The old servers can neither be checked nor started without that record.",
+        remedy: "See docs/how-to/take-over.md#a-lost-record.");
 
     /// <summary>
     /// The next value of <see cref="Old"/>: the servers that were just found, and the servers whose fence an earlier

@@ -220,8 +220,16 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             return null;
         var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var deployed = await client.FindJobOfCronJobAsync(declared.Namespace, declared.Name, cancellationToken);
-        if (deployed?.ReadSettings() is { } running)
+
+        // Unreadable settings must neither skip the backup, nor block the update that writes them again.
+        var recorded = (change.OldInputs ?? inputs).Settings with
         {
+            RequiredFingerprint = settings.RequiredFingerprint,
+            ClusterIdentity = settings.ClusterIdentity,
+        };
+        if (deployed is not null)
+        {
+            var running = deployed.ReadSettings() ?? recorded;
             var risks = settings.RisksAfter(running);
             if (risks.Count == 0)
                 return null;

@@ -2,7 +2,7 @@ using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
@@ -55,7 +55,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             return;
 
         var haveSettingsChanged = change.OldInputs is { } old
-            && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
+            && Document.Write(old.Settings) != Document.Write(inputs.Settings);
         if (!record.HasBegun)
         {
             await inputs.WriteAsync(client, record, cancellationToken);
@@ -74,7 +74,8 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             inputs.Kubernetes,
             async client =>
             {
-                if (await inputs.ReadRecordAsync(client, cancellationToken) is not { Choice: null } record)
+                // An unreadable record stays, because it may belong to a restore of the command line.
+                if ((await inputs.ParseRecordAsync(client, cancellationToken)).Value is not { Choice: null } record)
                     return;
                 var job = await client.GetAsync(inputs.JobRef, cancellationToken);
                 var hasSucceeded = job is not null && BackupJob.HasSucceeded(job.As<V1Job>());
@@ -136,7 +137,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         {
             Action<string> report = text => log.Progress(change.Urn, text);
             var output = (await client.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken)).Reason;
-            return BackupJson.Read<RestorePlan>(output) ?? throw new IOException($"its Job printed no plan: {output}");
+            return Document.Read<RestorePlan>(output).OrFail("the plan of its Job")!;
         }
         catch (DiagnosticException failure)
         {

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
@@ -47,23 +47,30 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
     }
 
     /// <summary>The record of the unfinished restore, whoever has started it; null if there is none.</summary>
-    public async Task<RestoreRecord?> ReadRecordAsync(IKubeClient client, CancellationToken cancellationToken)
+    /// <exception cref="DiagnosticException">The record is unreadable.</exception>
+    public async Task<RestoreRecord?> ReadRecordAsync(IKubeClient client, CancellationToken cancellationToken) =>
+        (await ParseRecordAsync(client, cancellationToken)).OrRefuse(
+            $"Secret {Id}", "The record of an unfinished restore",
+            $"run redisinfra restore {RestoreSecret.OwnerOf(Spec.Name)} --abandon, and restore again");
+
+    /// <summary>Reads the record for a step that goes ahead even if the record is unreadable.</summary>
+    public async Task<Parsed<RestoreRecord>> ParseRecordAsync(IKubeClient client, CancellationToken cancellationToken)
     {
         var secret = await client.GetAsync(RecordRef, cancellationToken);
-        return BackupJson.Read<RestoreRecord>(secret.SecretText(RestoreRecord.Entry) ?? "");
+        return Document.Read<RestoreRecord>(secret is null ? null : secret.SecretText(RestoreRecord.Entry) ?? "");
     }
 
     /// <summary>Whether the declared restore needs an update of its DataImportCheck and its DataImport.</summary>
     public async Task<bool> IsUnfinishedAsync(ProviderEnvironment environment, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
-        return (await ReadRecordAsync(client, cancellationToken))?.Request == Request;
+        return (await ParseRecordAsync(client, cancellationToken)).Value?.Request == Request;
     }
 
     public Task WriteAsync(IKubeClient client, RestoreRecord record, CancellationToken cancellationToken)
     {
         var data = ObjectFacts.SecretData(
-            KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
+            KeyValuePair.Create(RestoreRecord.Entry, Document.WriteIndented(record)),
             KeyValuePair.Create(RestoreSecret.BackupEntry, record.Plan.Id ?? ""),
             KeyValuePair.Create(RestoreSecret.UnfinishedEntry, record.Plan.Summary));
         return client.WriteAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), Kubernetes, cancellationToken);

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.Restores;
 
 namespace RedisInfra.Provider.Backups;
@@ -9,7 +10,7 @@ namespace RedisInfra.Provider.Backups;
 /// </summary>
 /// <param name="Request">What was declared (<see cref="RestoreRequest.Describe"/>), or the command's options.</param>
 /// <param name="Plan">The plan for this request.</param>
-internal sealed record RestoreRecord(string Request, RestorePlan Plan)
+internal sealed record RestoreRecord(string Request, RestorePlan Plan) : IDocument
 {
     /// <summary>Its entry in the Secret.</summary>
     public const string Entry = "record";

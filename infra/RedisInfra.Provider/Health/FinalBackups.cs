@@ -107,7 +107,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         // A Job without an owner is deleted when it ends, so its pod doesn't hold on to the PVC of an NFS export.
         var job = deployed is null ? null : deployed with { Owner = null };
         if (job?.ReadSettings() is not { } settings)
-            throw new IOException($"CronJob {backup.CronJob} is missing, or was edited");
+            throw new IOException($"CronJob {backup.CronJob} is missing, was edited, or needs a newer RedisInfra");
 
         var pods = await client.ListAsync<V1Pod>(backup.Pods, cancellationToken);
         var running = pods.Where(pod => pod.IsServerRunning()).ToList();

@@ -158,7 +158,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
                 shard, [RespCommand.Create("INFO"), ServerMarker.Fence.Read], default, cancellationToken);
             if (replies.Any(reply => reply.IsError))
                 return answer with { Failure = replies.First(reply => reply.IsError).Text };
-            var fence = RingFenceText.Read(ring, ServerMarker.TextOf(replies[1]));
+            var fence = RingFenceText.Read(ring, ServerMarker.TextOf(replies[1])).OrFail("its stored ring");
             return answer with { Info = InfoText.Parse(replies[0].Text), Fence = fence };
         }
         catch (Exception lost) when (lost.IsRequestFailure())

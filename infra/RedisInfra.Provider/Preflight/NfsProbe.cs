@@ -1,6 +1,6 @@
-using System.Text.Json;
 using k8s.Models;
 using Pulumi;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
@@ -136,15 +136,7 @@ internal sealed class NfsProbe(
     private static ExportFindings? FindingsOf(V1Pod? pod)
     {
         var agent = pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.NfsCheckCommand);
-        try
-        {
-            var json = agent?.State?.Terminated?.Message ?? "null";
-            return JsonSerializer.Deserialize(json, FolderJson.Default.ExportFindings);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        return Document.Read<ExportFindings>(agent?.State?.Terminated?.Message).Value;
     }
 
     private async Task<Diagnostic> ExplainAsync(

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Provider.Rollout;
@@ -31,7 +32,7 @@ internal sealed record NfsProbeObjects(IReadOnlyList<JsonObject> Volumes, JsonOb
         // Nothing sets this condition, so the pod only counts as ready when it has completed.
         spec["readinessGates"] = new JsonArray(new JsonObject { ["conditionType"] = "redisinfra.io/completed" });
         var agent = spec["containers"]![0]!;
-        agent["args"]!.AsArray().Add((JsonNode)JsonSerializer.Serialize(trial, FolderJson.Default.ExportTrial));
+        agent["args"]!.AsArray().Add((JsonNode)Document.Write(trial));
 
         List<JsonObject> volumes = [];
         List<JsonObject> pvcs = [];

@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Contract.Storage;
@@ -34,7 +34,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
 
     /// <summary>Whether the next assignment differs from the current assignment, or none exists yet.</summary>
     public static bool Differs(FolderAssignment? current, FolderAssignment next) =>
-        current is null || ToJson(current) != ToJson(next);
+        current is null || Document.Write(current) != Document.Write(next);
 
     /// <summary>Queries the agents that haven't accepted their folders yet. Creates nothing.</summary>
     public async Task<FolderObservation> ObserveAsync(ServerObjects objects, CancellationToken cancellationToken)
@@ -91,7 +91,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
     {
         if (!Differs(observation.Current, assignment))
             return;
-        var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Assignment, ToJson(assignment)));
+        var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Assignment, Document.Write(assignment)));
         var secret = SecretOf(inputs)!.With(DeploymentLabels.Common(inputs.Kubernetes), "data", data);
         await client.WriteAsync(secret, inputs.Kubernetes, cancellationToken);
 
@@ -101,18 +101,15 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
             cancellationToken));
     }
 
-    private static string ToJson(FolderAssignment assignment) =>
-        JsonSerializer.Serialize(assignment, FolderJson.Default.FolderAssignment);
-
-    /// <summary>A Secret that was damaged or edited counts as missing, so the folders are read again.</summary>
+    /// <summary>Null also for an unreadable or edited Secret, which is rebuilt from what the folders say.</summary>
     private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
     {
         var secret = await client.GetAsync(SecretOf(inputs)!, cancellationToken);
         if (secret is not null && WrittenContent.IsEdited(secret))
             return null;
 
-        var json = secret.SecretText(PodLayout.Assignment);
-        return FolderAssignment.Parse(json) is { } found && found.Owner.Namespace == Namespace ? found : null;
+        var found = Document.Read<FolderAssignment>(secret.SecretText(PodLayout.Assignment)).Value;
+        return found?.Owner.Namespace == Namespace ? found : null;
     }
 
     private string NewInstallation()

@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 
@@ -20,9 +19,6 @@ internal static class WrittenContent
     /// <summary>Annotations are shown where the data of a Secret is hidden, so each guess has to be slow.</summary>
     private const int DigestIterations = 50_000;
     private const int DigestBytes = 16;
-
-    private static readonly JsonSerializerOptions s_json =
-        new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     /// <summary>A copy of the manifest, with the record if it is of a kind that observations compare.</summary>
     public static JsonObject On(JsonObject manifest)
@@ -69,7 +65,7 @@ internal static class WrittenContent
         // Whoever changes or removes a value takes it away from our provider. Only then is the slow digest needed.
         var owners = new FieldOwners(found.Metadata().ManagedFields ?? []);
         var isUntouched = keys.All(key => owners.IsOwnedByProvider($"data.{key}"));
-        return !isUntouched && written.Digest != DigestOf(found, keys.OfType<string>());
+        return !isUntouched && written.Digest != DigestOf(found, keys);
     }
 
     /// <summary>The recorded spec as a manifest; null if none is recorded.</summary>
@@ -84,29 +80,18 @@ internal static class WrittenContent
     private static void Annotate(JsonObject manifest, Written written)
     {
         var annotations = manifest["metadata"]!["annotations"] ??= new JsonObject();
-        annotations[Annotation] = JsonSerializer.Serialize(written, s_json);
+        annotations[Annotation] = Document.Write(written);
     }
 
-    /// <summary>A damaged record has no content, so the object counts as edited.</summary>
+    /// <summary>An unreadable record has no content, so the object counts as edited.</summary>
     private static Written? Read(JsonObject found)
     {
-        if ((string?)found["metadata"]?["annotations"]?[Annotation] is not { } text)
-            return null;
+        var stored = Document.Read<Written>((string?)found["metadata"]?["annotations"]?[Annotation]);
+        if (stored.Flaw is not null)
+            return new Written(AddressOf(found), Spec: null, Keys: null, Digest: null);
 
-        var damaged = new Written(AddressOf(found), Spec: null, Keys: null, Digest: null);
-        try
-        {
-            var written = JsonSerializer.Deserialize<Written>(text, s_json);
-            if (written?.Address is null)
-                return damaged;
-
-            // A copy under another name has the annotation, too, but no resource writes that copy.
-            return written.Address == AddressOf(found) ? written : null;
-        }
-        catch (JsonException)
-        {
-            return damaged;
-        }
+        // A copy under another name has the annotation, too, but no resource writes that copy.
+        return stored.Value?.Address == AddressOf(found) ? stored.Value : null;
     }
 
     /// <summary>Whether a live value has all that was written. It may have more, such as defaults.</summary>
@@ -129,5 +114,5 @@ internal static class WrittenContent
     private static string AddressOf(JsonObject value) => $"{value.Namespace()}/{value.Name()}";
 
     /// <summary>Either a spec, or the keys of a Secret with the digest of their values.</summary>
-    private sealed record Written(string? Address, JsonObject? Spec, string[]? Keys, string? Digest);
+    private sealed record Written(string Address, JsonObject? Spec, string[]? Keys, string? Digest) : IDocument;
 }

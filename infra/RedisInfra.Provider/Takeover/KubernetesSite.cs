@@ -1,6 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -71,8 +71,10 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         var secret = await client.GetAsync(
             "v1", SecretRef.Kind, SecretRef.Namespace, SecretRef.Name, cancellationToken);
         _known = secret;
-        return secret.SecretText(Entry) is { } text
-            ? JsonSerializer.Deserialize(text, TakeoverJson.Default.TakeoverRecord) : null;
+        var text = secret is null ? null : secret.SecretText(Entry) ?? "";
+        return Document.Read<TakeoverRecord>(text).OrRefuse(
+            $"Secret {SecretRef.Namespace}/{SecretRef.Name}", "The takeover's record",
+            "see docs/how-to/take-over.md#a-lost-record, because the old servers may still refuse writes");
     });
 
     public Task WriteAsync(TakeoverRecord? record, CancellationToken cancellationToken) => CallApiAsync(async () =>
@@ -84,7 +86,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
                 "v1", SecretRef.Kind, SecretRef.Namespace, SecretRef.Name, known, cancellationToken);
         }
 
-        var json = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord);
+        var json = Document.Write(record);
         var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, json));
         var secret = DeploymentLabels.On(SecretRef.With(DeploymentLabels.Common(Own), "data", data), Own);
         // If no Secret was read, send a resourceVersion that no object has: the request can then only create the

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
 
@@ -36,12 +37,17 @@ internal static class StopPatches
 
         var earlier = new JsonObject { [field] = owner["spec"]?[field]?.DeepClone() };
         patch["spec"]![field] = value;
-        patch["metadata"] = Remember(Remembered(owner) ?? earlier.ToJsonString());
+        patch["metadata"] = Remember(Remembered(owner) ?? Document.Write(new EarlierRollout(earlier)));
         return patch;
     }
 
-    public static JsonObject ResumeRollouts(JsonObject owner) =>
-        new() { ["metadata"] = Remember(null), ["spec"] = JsonNode.Parse(Remembered(owner) ?? "{}") };
+    public static JsonObject ResumeRollouts(JsonObject owner)
+    {
+        var earlier = Document.Read<EarlierRollout>(Remembered(owner)).OrRefuse(
+            $"{owner["metadata"]?["name"]}", $"The annotation {Before}",
+            "remove the annotation, try again, and then set the workload's updateStrategy or paused by hand");
+        return new() { ["metadata"] = Remember(null), ["spec"] = earlier?.Spec ?? [] };
+    }
 
     /// <param name="revision">
     /// The revision of the StatefulSet's template with the gate. The pod gets its label, because Helm reverts OnDelete.
@@ -97,4 +103,6 @@ internal static class StopPatches
 
     private static JsonObject Remember(string? value) =>
         new() { ["annotations"] = new JsonObject { [Before] = value } };
+
+    private sealed record EarlierRollout(JsonObject Spec) : IDocument;
 }

@@ -25,7 +25,7 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
 
     protected override Task<bool> HasDriftedAsync(
         DiffRequest request, TakeoverInputs inputs, CancellationToken cancellationToken) =>
-        inputs.IsUnfinishedAsync(environment, log, cancellationToken);
+        inputs.IsUnfinishedAsync(environment, log, request.Urn, cancellationToken);
 
     protected override Task PreviewUnknownAsync(Urn urn) =>
         UncheckedAsync(urn, new FailureReason("some arguments aren't known yet"));

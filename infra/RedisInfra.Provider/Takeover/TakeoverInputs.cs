@@ -1,9 +1,11 @@
 using Pulumi;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Components;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Takeover;
 
@@ -52,12 +54,21 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     /// rehearsal.
     /// </summary>
     public async Task<bool> IsUnfinishedAsync(
-        ProviderEnvironment environment, EngineLog log, CancellationToken cancellationToken)
+        ProviderEnvironment environment, EngineLog log, Urn urn, CancellationToken cancellationToken)
     {
         TakeoverProgress? progress = null;
-        await RunAsync(
-            environment, log, null, async (run, deadline) => progress = await run.ReadProgressAsync(deadline),
-            cancellationToken);
+        try
+        {
+            await RunAsync(
+                environment, log, null, async (run, deadline) => progress = await run.ReadProgressAsync(deadline),
+                cancellationToken);
+        }
+        catch (DiagnosticException failure) when (failure.Has(SharedErrors.RecordUnusable))
+        {
+            // Only the steps of the takeover need the record, so other changes and repairs go ahead.
+            await log.UncheckedAsync(urn, "the takeover", FailureReason.From(failure));
+        }
+
         return progress?.Work is not null;
     }
 }

@@ -12,7 +12,7 @@ internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLo
 
     protected override Task<bool> HasDriftedAsync(
         DiffRequest request, TakeoverInputs inputs, CancellationToken cancellationToken) =>
-        inputs.IsUnfinishedAsync(environment, log, cancellationToken);
+        inputs.IsUnfinishedAsync(environment, log, request.Urn, cancellationToken);
 
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         change.Inputs.RunAsync(

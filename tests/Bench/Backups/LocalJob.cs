@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Tests;
@@ -35,7 +35,7 @@ internal sealed class LocalJob(ServerBuild build, IReadOnlyDictionary<string, st
             foreach (var (name, value) in BackupLayout.Runtime)
                 agent.Environment[name] = value;
             (agent.Environment["POD_ROOT"], agent.Environment[BackupLayout.Settings]) =
-                (root, BackupJson.Line(settings));
+                (root, Document.Write(settings));
             var ran = await MeasuredProcess.SucceedAsync(agent, token);
             return (Stopwatch.GetElapsedTime(start), ran.PeakBytes, sidecars[0].PeakWorkingSet64);
         }

@@ -3,6 +3,7 @@ using Kubernetes.Tests.Placement;
 using Kubernetes.Tests.Storage;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using static Kubernetes.Tests.Harness.SmallDeployment;
 
 namespace Kubernetes.Tests.Backups;
@@ -282,7 +283,7 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
     {
         var manifests =
             Directory.GetFiles($"{Project.NfsFolder}/{folder}", BackupManifest.FileName, SearchOption.AllDirectories);
-        return BackupJson.Read<BackupManifest>(File.ReadAllText(Assert.Single(manifests)))!;
+        return Document.Read<BackupManifest>(File.ReadAllText(Assert.Single(manifests))).Value!;
     }
 
     private static void FlipLastByte(string file)

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Takeover;
 
@@ -194,7 +194,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
     public async Task<TakeoverRecord?> RecordAsync()
     {
         var json = (await project.GetAsync("Secret", "orders-takeover")).SecretText("record");
-        return json is null ? null : JsonSerializer.Deserialize(json, TakeoverJson.Default.TakeoverRecord);
+        return json is null ? null : Document.Read<TakeoverRecord>(json).Value;
     }
 
     /// <summary>The release goes with the project's namespace.</summary>

@@ -1,7 +1,7 @@
-using System.Text.Json;
 using Redis.Tests.Servers;
 using RedisInfra.Agent.Storage.Planning;
 using RedisInfra.Components;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Resp;
@@ -160,6 +160,19 @@ public sealed class FolderTests : AgentTest
         Assert.Equal("value", await GetAsync(Pod));
     }
 
+    [Fact]
+    public async Task EmptyFolder_RecordIsUnreadable_IsOnlyClaimedIfTheRecordIsTorn()
+    {
+        var record = $"{Directory.CreateDirectory($"{Pod.Store}/.redisinfra")}/owner.json";
+        await File.WriteAllTextAsync(record, """{"format":2}""", Deadline);
+        await Pod.CreateAsync(new RedisPersistence(), Deadline);
+        await Pod.UntilLoggedAsync("owner has format 2, which needs a newer version", Deadline);
+
+        await File.WriteAllTextAsync(record, "{", Deadline);
+
+        await Pod.UntilReadyAsync(true, Deadline);
+    }
+
     private static void Assign(LocalPod pod, FolderAssignment assignment, string member = "cache-0")
     {
         pod.Environment[PodLayout.OwnedFolders] = PodLayout.DataFolder;
@@ -172,7 +185,7 @@ public sealed class FolderTests : AgentTest
     private static void WriteAssignment(LocalPod pod, FolderAssignment assignment)
     {
         var folder = Directory.CreateDirectory(pod.PathOf(PodLayout.AssignmentFolder)).FullName;
-        var json = JsonSerializer.Serialize(assignment, FolderJson.Default.FolderAssignment);
+        var json = Document.Write(assignment);
         File.WriteAllText($"{folder}/{PodLayout.Assignment}", json);
     }
 

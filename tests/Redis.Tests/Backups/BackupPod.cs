@@ -4,6 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Twemproxy;
 
@@ -72,16 +73,16 @@ internal sealed class BackupPod : IAsyncDisposable
     ];
 
     /// <summary>The report in the termination message.</summary>
-    public HoldReport Report => BackupJson.Read<LogLine>(TerminationMessage)!.Holds!;
+    public HoldReport Report => Document.Read<LogLine>(TerminationMessage).Value!.Holds!;
 
     public string PathOf(string id, string file) =>
         Path.Combine(Directory.GetDirectories(Folder, id, SearchOption.AllDirectories).Single(), file);
 
     public BackupManifest ManifestOf(string id) =>
-        BackupJson.Read<BackupManifest>(File.ReadAllText(PathOf(id, BackupManifest.FileName)))!;
+        Document.Read<BackupManifest>(File.ReadAllText(PathOf(id, BackupManifest.FileName))).Value!;
 
     public RestoreTest TestOf(string id) =>
-        BackupJson.Read<RestoreTest>(File.ReadAllText(PathOf(id, RestoreTest.FileName)))!;
+        Document.Read<RestoreTest>(File.ReadAllText(PathOf(id, RestoreTest.FileName))).Value!;
 
     public void Encrypt(string key)
     {
@@ -131,7 +132,7 @@ internal sealed class BackupPod : IAsyncDisposable
     public async Task<string> SucceedsAsync(string command)
     {
         Assert.True(await RunAsync(command) == 0, Log);
-        var lastLine = Log.Split('\n').Select(BackupJson.Read<LogLine>).Last(line => line is not null)!;
+        var lastLine = Log.Split('\n').Select(line => Document.Read<LogLine>(line).Value).OfType<LogLine>().Last();
         Assert.DoesNotContain("\nRI", lastLine.Reason);
         return lastLine.Reason + string.Concat(lastLine.Diagnostics.Select(finding => $"\n{finding}"));
     }
@@ -150,7 +151,7 @@ internal sealed class BackupPod : IAsyncDisposable
     {
         Assert.True(await RunAsync(command) == 1, Log);
         Assert.Matches($"\"decision\":\"{decision}\",\"reason\":\"{pattern}", Log);
-        var lastLine = BackupJson.Read<LogLine>(Log.Split('\n').Last(line => line.Contains("\"decision\"")))!;
+        var lastLine = Document.Read<LogLine>(Log.Split('\n').Last(line => line.Contains("\"decision\""))).Value!;
         Assert.Equal(lastLine.Reason, string.Join('\n', lastLine.Diagnostics));
     }
 
@@ -170,7 +171,7 @@ internal sealed class BackupPod : IAsyncDisposable
         Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
         var isTest = command.StartsWith(BackupLayout.TestCommand, StringComparison.Ordinal);
         var test = isTest ? new RestoreTestSpec(Declared, SystemUser.Restore.Rules!) { Port = FreePorts.Next() } : null;
-        Environment[BackupLayout.Settings] = BackupJson.Line(Settings with { Test = test });
+        Environment[BackupLayout.Settings] = Document.Write(Settings with { Test = test });
         if (test is not null)
         {
             var arguments = BackupLayout.TestServerArguments(test.Port, Settings.Topology);

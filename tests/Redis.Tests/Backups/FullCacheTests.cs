@@ -5,6 +5,7 @@ using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
@@ -47,7 +48,7 @@ public sealed class FullCacheTests : BackupTest
         }
 
         pod.RestoreInto(servers, pod.Declared);
-        Assert.Null(BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!.Loss);
+        Assert.Null(Document.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand)).Value!.Loss);
         await pod.SucceedsAsync(RestoreCommand);
 
         var masters = await Task.WhenAll(Enumerable.Range(0, shards).Select(servers.InfoAsync));
@@ -74,7 +75,7 @@ public sealed class FullCacheTests : BackupTest
         Assert.Equal(0, (await servers.InfoAsync(0)).KeyCount);
         pod.RestoreInto(servers, request with { AllowDataLoss = code });
 
-        Assert.StartsWith("about ", BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!.Loss);
+        Assert.StartsWith("about ", Document.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand)).Value!.Loss);
         Assert.Contains("the servers have evicted", await pod.SucceedsAsync(RestoreCommand));
     }
 

@@ -3,6 +3,7 @@ using System.Text;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
 using static RedisInfra.Contract.Backups.Format.BackupTopology;
@@ -64,7 +65,7 @@ public sealed class HoldTests : BackupTest
 
         // A release needs the key, and no file that somebody deletes or damages ends the hold.
         var witness = pod.Ids[^1];
-        var forged = BackupJson.Write(new BackupRelease([good]));
+        var forged = Document.WriteIndented(new BackupRelease([good]));
         await File.WriteAllTextAsync(pod.PathOf(witness, BackupRelease.FileName), forged, Token);
         await pod.FailsAsync(HoldCommand, $"RI7040 .*{good}");
         await File.WriteAllTextAsync(pod.PathOf(witness, BackupManifest.FileName), "{", Token);

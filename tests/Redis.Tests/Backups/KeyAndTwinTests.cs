@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using static RedisInfra.Contract.Backups.BackupLayout;
 using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
@@ -40,7 +41,7 @@ public sealed class KeyAndTwinTests : BackupTest
         await pod.BackUpAsync();
         Assert.Matches($"never deletes 1 backup taken with the key .* {s_old}", await pod.SucceedsAsync(RunCommand));
         await pod.PassesAsync();
-        var rows = BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
+        var rows = Document.Read<BackupList>(await pod.SucceedsAsync(ListCommand)).Value!.Backups;
         Assert.Equal([s_old, s_new], rows.Select(row => row.KeyFingerprint));
 
         await servers.SendToMastersAsync("FLUSHALL");

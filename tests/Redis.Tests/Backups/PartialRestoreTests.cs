@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
@@ -68,7 +69,7 @@ public sealed class PartialRestoreTests : BackupTest
         await pod.FailsAsync(RestoreCommand, "RI7030 ");
         pod.RestoreInto(servers, Filling(new() { Databases = [3] }));
 
-        var plan = BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!;
+        var plan = Document.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand)).Value!;
         var summary = await pod.SucceedsAsync(RestoreCommand);
 
         Assert.StartsWith("the keys of database 3 from backup ", plan.Summary);

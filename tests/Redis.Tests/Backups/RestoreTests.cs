@@ -1,6 +1,7 @@
 using Redis.Tests.Servers;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -39,7 +40,7 @@ public sealed class RestoreTests : BackupTest
         var id = await pod.BackUpAsync();
         pod.RestoreInto(desired, inPieces ? s_inPieces : null);
 
-        var plan = BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!;
+        var plan = Document.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand)).Value!;
         var summary = await pod.SucceedsAsync(RestoreCommand);
 
         Assert.StartsWith($"backup {id} of shop/orders: 620 keys in ", plan.Summary);

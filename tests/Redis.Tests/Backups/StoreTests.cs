@@ -3,6 +3,7 @@ using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.Jobs;
 using static RedisInfra.Contract.Backups.BackupLayout;
 using static RedisInfra.Contract.Backups.Format.BackupTopology;
@@ -205,14 +206,14 @@ public sealed class StoreTests : BackupTest
         await pod.SucceedsAsync(ReleaseCommand);
         var folder = Directory.CreateDirectory($"{pod.Folder}/{Forged}").FullName;
         var manifest = pod.ManifestOf(plain) with { Time = StoredBackup.TimeOf(Forged)!.Value };
-        await File.WriteAllTextAsync($"{folder}/manifest.json", BackupJson.Write(manifest), Token);
+        await File.WriteAllTextAsync($"{folder}/manifest.json", Document.WriteIndented(manifest), Token);
         File.Copy(pod.PathOf(plain, "shard-0.rdb"), $"{folder}/shard-0.rdb");
 
         await pod.BackUpAsync();
         await pod.SucceedsAsync(CheckCommand);
         await pod.FailsAsync(TestCommand, $"RI7008 .*{Forged}");
         await pod.FailsAsync($"{SendCommand} digest {plain}", $"RI7008 .*{plain}");
-        var rows = BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
+        var rows = Document.Read<BackupList>(await pod.SucceedsAsync(ListCommand)).Value!.Backups;
         Assert.Equal(
             [SignatureFault.Missing, null, null, SignatureFault.Missing], rows.Select(row => row.SignatureFault));
         pod.RestoreInto(servers);

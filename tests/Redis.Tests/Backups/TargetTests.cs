@@ -2,6 +2,7 @@ using System.Runtime.Versioning;
 using Redis.Tests.Servers;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using static RedisInfra.Contract.Backups.BackupLayout;
 using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
@@ -108,7 +109,7 @@ public sealed class TargetTests : BackupTest
         var newest = await pod.BackUpAsync();
         var manifest = pod.ManifestOf(newest);
         foreach (var time in Enumerable.Range(1, 999).Select(hour => s_longAgo.AddHours(hour)))
-            Plant(folder, time, BackupJson.Write(manifest with { Time = time, Sequence = time.ToUnixTimeSeconds() }));
+            Plant(folder, time, Document.Write(manifest with { Time = time, Sequence = time.ToUnixTimeSeconds() }));
         // Without its cache, this S3 server reads the names of all folders for each request.
         await using var s3 = isInS3 ? await pod.UseS3Async("--dir-cache-time", "1h") : null;
 
@@ -145,8 +146,8 @@ public sealed class TargetTests : BackupTest
         await pod.FailsAsync(PlanCommand, "RI7090 .* restore.from.s3.endpoint", LogLine.Unreachable);
     }
 
-    private static async Task<List<BackupRow>> ListAsync(BackupPod pod) =>
-        BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
+    private static async Task<IReadOnlyList<BackupRow>> ListAsync(BackupPod pod) =>
+        Document.Read<BackupList>(await pod.SucceedsAsync(ListCommand)).Value!.Backups;
 
     /// <returns>The id of a new folder that has this manifest.</returns>
     private static string Plant(string folder, DateTimeOffset time, string manifest)

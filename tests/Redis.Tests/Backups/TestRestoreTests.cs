@@ -1,6 +1,7 @@
 using Redis.Tests.Servers;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
@@ -46,7 +47,7 @@ public sealed class TestRestoreTests : BackupTest
         var sum = SnapshotFormat.Sha256(new MemoryStream(bytes));
         var files = manifest.Files.Select(file => file.Name == name ? file with { Sha256 = sum } : file);
         await File.WriteAllTextAsync(
-            pod.PathOf(id, BackupManifest.FileName), BackupJson.Write(manifest with { Files = [.. files] }), Token);
+            pod.PathOf(id, BackupManifest.FileName), Document.Write(manifest with { Files = [.. files] }), Token);
         await servers.SendToMastersAsync("FLUSHALL");
         var empty = await SampleData.DigestAsync(servers);
 
@@ -74,7 +75,8 @@ public sealed class TestRestoreTests : BackupTest
         // Both shards together have room, so only the restore into one of them finds it.
         pod.Declared = declared with { MaxMemory = 5 << 20 };
         await pod.FailsAsync(TestCommand, "RI7018 shard-1: .* maxmemory .*RI7076 ");
-        Assert.Matches("The keys need .* can't be restored", BackupJson.Read<LogLine>(pod.TerminationMessage)!.Reason);
+        Assert.Matches(
+            "The keys need .* can't be restored", Document.Read<LogLine>(pod.TerminationMessage).Value!.Reason);
         pod.Declared = declared with { Databases = 1 };
         await pod.FailsAsync(TestCommand, "RI7018 .* database 3.*RI7076 ");
         pod.Declared = declared;

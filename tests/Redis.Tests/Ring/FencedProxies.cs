@@ -44,7 +44,7 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
         for (var i = 0; i < servers.Servers.Count; i++)
         {
             var reply = await servers.SendAsync(i, ServerMarker.Fence.Read, cancellationToken);
-            found.Add(RingFenceText.Read(first.Name, ServerMarker.TextOf(reply)));
+            found.Add(RingFenceText.Read(first.Name, ServerMarker.TextOf(reply)).Value);
         }
 
         return found.OfType<RingFence>().MaxBy(fence => fence.Generation);

@@ -1,8 +1,11 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Contract.Documents;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
 
 namespace Redis.Tests.Ring;
@@ -118,12 +121,12 @@ public sealed class RingMoveTests : RingScene
     /// copy of it.
     /// </summary>
     [Theory]
-    [InlineData("copying")]
-    [InlineData("switched")]
-    public async Task RunAsync_ANoteOfLongAgo_DeletesNothing(string phase)
+    [InlineData(RingMovePhase.Copying)]
+    [InlineData(RingMovePhase.Switched)]
+    public async Task RunAsync_ANoteOfLongAgo_DeletesNothing(RingMovePhase phase)
     {
         var fingerprint = Mover(Servers.Nodes, new DirectConnector(), Six, Four).Fingerprint;
-        var note = ServerMarker.Move.Write($"{fingerprint}\n{phase}\nlong ago");
+        var note = Mark(new(fingerprint, phase, "long ago"));
         await MoveAsync(Six);
         await Servers.SendAsync(5, note, Token);
 
@@ -140,7 +143,7 @@ public sealed class RingMoveTests : RingScene
         foreach (var isUndo in new[] { true, false })
         {
             var mover = Mover(Servers.Nodes, new DirectConnector(), Six, from: Four);
-            if (isUndo && phase == "switched")
+            if (isUndo && phase == RingMovePhase.Switched)
                 continue;
             var refused = await Assert.ThrowsAsync<DiagnosticException>(
                 () => isUndo ? mover.UndoAsync(Token) : mover.RunAsync(Token));
@@ -301,7 +304,7 @@ public sealed class RingMoveTests : RingScene
     [Fact]
     public async Task RunAsync_AnotherMoveOrRun_Refuses()
     {
-        await Servers.SendAsync(2, ServerMarker.Move.Write("another\ncopying\nrun"), Token);
+        await Servers.SendAsync(2, Mark(new("another", RingMovePhase.Copying, "run")), Token);
         await AssertRefusedAsync("RI3444");
         await Servers.SendAsync(2, ServerMarker.Move.Delete, Token);
         await using var other = new ClusterConnections(new DirectConnector(), new ClusterAccess());
@@ -314,7 +317,7 @@ public sealed class RingMoveTests : RingScene
     public async Task UndoAsync_Switched_Refuses()
     {
         var mover = Mover(Servers.Nodes, new DirectConnector(), Six);
-        await Servers.SendAsync(2, ServerMarker.Move.Write($"{mover.Fingerprint}\nswitched\nrun"), Token);
+        await Servers.SendAsync(2, Mark(new(mover.Fingerprint, RingMovePhase.Switched, "run")), Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => mover.UndoAsync(Token));
 
@@ -344,4 +347,6 @@ public sealed class RingMoveTests : RingScene
         public Task StartNewAsync(CancellationToken cancellationToken) =>
             throw new InvalidOperationException("the old proxies still run");
     }
+
+    private static RespCommand Mark(RingMoveMarker marker) => ServerMarker.Move.Write(Document.Write(marker));
 }

@@ -1,7 +1,7 @@
-using System.Text.Json;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Info;
@@ -109,7 +109,7 @@ internal sealed class SetServers : IAsyncDisposable
     {
         member.Seed(commands);
         if (term is not null)
-            File.WriteAllText(member.PathOf(PodLayout.Terms), JsonSerializer.Serialize(new TermHistory([term])));
+            File.WriteAllText(member.PathOf(PodLayout.Terms), Document.Write(new TermHistory([term])));
     }
 
     /// <summary>Asks as the default user; "" where nobody answers.</summary>

@@ -96,7 +96,7 @@ public sealed class RollbackTests : TakeoverFixture
         using var scene = new TakeoverScene(old, desired, Token);
         await scene.Run.RunAsync(Token);
         var finishing = scene.Site.Record! with { Stage = TakeoverStage.Finishing };
-        (TakeoverRecord? Record, string Code)[] cases = [(finishing, "RI8035"), (null, "RI8038")];
+        (TakeoverRecord? Record, string Code)[] cases = [(finishing, "RI8035"), (null, "RI5010")];
 
         foreach (var (record, code) in cases)
         {

@@ -48,7 +48,7 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
     [Theory]
     [InlineData("b", null, true)]
     [InlineData("another-member", null, false)]
-    [InlineData("b", "{\"Owner\":\"/b\"}", false)]
+    [InlineData("b", "{\"owner\":\"/b\"}", false)]
     [InlineData("b", "\0\0", false)]
     public async Task Pod_Replaced_OnlyContinuesItsOwnIntactHistory(string member, string? damage, bool isContinued)
     {

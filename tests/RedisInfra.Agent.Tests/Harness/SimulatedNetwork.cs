@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using RedisInfra.Agent.Adapters;
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
@@ -68,15 +70,21 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
             return null;
         if (target.AgentDelay > 0)
             await Task.Delay(TimeSpan.FromMilliseconds(target.AgentDelay), time, cancellationToken);
-        var reply = await answer(question).WaitAsync(cancellationToken);
+        var reply = await answer(Transmit(question)).WaitAsync(cancellationToken);
         await TravelAsync(target, cancellationToken);
-        return reply;
+        return Transmit(reply);
     }
 
     public Task ServeAgentsAsync(Func<string> readPassword, Func<PeerMessage, Task<PeerMessage>> answer)
     {
         _answer = answer;
         return new TaskCompletionSource().Task;
+    }
+
+    private PeerMessage Transmit(PeerMessage message)
+    {
+        var line = Document.Write(new PeerProtocol.Envelope("", message));
+        return Document.Read<PeerProtocol.Envelope>(line).Value?.Message ?? throw world.Fail($"unreadable: {line}");
     }
 
     private SimulatedPod PodAt(EndPoint endPoint) => endPoint switch

@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Text.Json;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Storage;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Contract.Storage;
@@ -49,7 +49,7 @@ internal sealed class FolderCheck(Deployment deployment)
         }
 
         _assignment = plan.Assignment;
-        var json = JsonSerializer.Serialize(_assignment, FolderJson.Default.FolderAssignment);
+        var json = Document.Write(_assignment);
         foreach (var member in deployment.Members)
             member.Files.Put(MountedFile, json);
     }

@@ -107,7 +107,7 @@ internal sealed class PoolDeployment : Deployment
             : new ShardAnswer(shard.Name) { Failure = "it doesn't run" });
         return Task.FromResult<ObservedTopology?>(new ObservedTopology.Pool(spec, [.. answers]));
 
-        RingFence? FenceIn(RespValue reply) => RingFenceText.Read(spec.Ring.Name, ServerMarker.TextOf(reply));
+        RingFence? FenceIn(RespValue reply) => RingFenceText.Read(spec.Ring.Name, ServerMarker.TextOf(reply)).Value;
     }
 
     /// <summary>The person only adopts the files of shards that are about to join a pool that serves.</summary>

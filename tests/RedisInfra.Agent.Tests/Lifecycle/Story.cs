@@ -1,4 +1,4 @@
-using System.Text.Json;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
 
@@ -162,7 +162,7 @@ internal sealed class Story(LifecycleWorld world)
 
         var owner = new FolderOwner(FolderCheck.Cluster, "other", Deployment.Name);
         var record = new FolderRecord($"{member.Name}-{world.Now}", owner, member.Name, "20250101-000000");
-        var json = JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord);
+        var json = Document.Write(record);
         member.Folder.Files.Put($"{PodLayout.DataFolder}/.redisinfra/owner.json", json);
     }
 }

@@ -29,6 +29,38 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Replica_ThatLeavesWithTheOnlyCopyOfAWrite_IsPromotedFirst() => Run(new(9342));
 
     [Fact]
+    public void Set_RestartsAndTheLastMasterCannotReadItsTerms_PromotesNoOtherUntilTheFileIsDeleted()
+    {
+        var world = Start(new((int)Persistence.Aof) { MayLoseWrites = true });
+        var master = world.Master!;
+        foreach (var member in world.Members)
+            member.Replace(5_000);
+        master.Files.Put(PodLayout.Terms, "{");
+        foreach (var sentinel in world.Sentinels)
+            sentinel.Replace(200_000);
+
+        world.Pass(190_000);
+        Assert.DoesNotContain(world.Members, member => member.IsMaster);
+
+        master.Files.Delete(PodLayout.Terms);
+        master.Replace(1_000);
+        world.Recover();
+    }
+
+    [Fact]
+    public void Replica_CannotReadItsTerms_FollowsTheMasterAndWritesThemAgain()
+    {
+        var world = Start(new((int)Persistence.Aof));
+        var replica = world.Members.First(member => member != world.Master);
+        replica.Replace(1_000);
+        replica.Files.Put(PodLayout.Terms, "{");
+
+        world.Recover();
+
+        Assert.NotEqual("{", replica.Files.Read(PodLayout.Terms));
+    }
+
+    [Fact]
     public void Replay_OneSeed_HasTheSameTrace() =>
         Seeds.Replay(output, (seed, trace) => Run(new(seed) { Trace = trace }));
 

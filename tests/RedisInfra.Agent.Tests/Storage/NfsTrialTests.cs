@@ -1,5 +1,5 @@
-using System.Text.Json;
 using RedisInfra.Agent.Adapters;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Redis.Diagnostics;
 
@@ -68,7 +68,7 @@ public sealed class NfsTrialTests : IDisposable
             Members = ["a-0", "a-1", "a-2"],
         };
         var ownFiles = Directory.CreateDirectory($"{Mount}/{folder}/.redisinfra");
-        File.WriteAllText($"{ownFiles}/owner.json", JsonSerializer.Serialize(record, FolderJson.Default.FolderRecord));
+        File.WriteAllText($"{ownFiles}/owner.json", Document.Write(record));
     }
 
     private ExportFindings Try(bool isPerMember, params string[] folders)
@@ -79,7 +79,7 @@ public sealed class NfsTrialTests : IDisposable
             Folders = [.. folders],
         };
         var trial = new ExportTrial(new("cluster", "prod", "a"), [export]);
-        var json = JsonSerializer.Serialize(trial, FolderJson.Default.ExportTrial);
-        return NfsTrial.Try(JsonSerializer.Deserialize(json, FolderJson.Default.ExportTrial)!, _root);
+        var json = Document.Write(trial);
+        return NfsTrial.Try(Document.Read<ExportTrial>(json).Value!, _root);
     }
 }

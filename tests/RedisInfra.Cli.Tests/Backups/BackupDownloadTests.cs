@@ -2,6 +2,7 @@ using System.Text;
 using RedisInfra.Cli.Backups;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 
@@ -27,7 +28,7 @@ public sealed class BackupDownloadTests : IDisposable
 
         Assert.Equal(s_content, await File.ReadAllBytesAsync($"{_parent}/{Id}/b.rdb"));
         var manifest = await File.ReadAllTextAsync($"{_parent}/{Id}/{BackupManifest.FileName}");
-        Assert.False(BackupJson.Read<BackupManifest>(manifest)!.IsEncrypted);
+        Assert.False(Document.Read<BackupManifest>(manifest).Value!.IsEncrypted);
         Assert.Single(Directory.GetFileSystemEntries(_parent));
     }
 
@@ -56,9 +57,9 @@ public sealed class BackupDownloadTests : IDisposable
     {
         var file = new BackupFile("a.rdb", s_content.Length, SnapshotFormat.Sha256(new MemoryStream(s_content)), 1);
         var manifest = new BackupManifest(
-            BackupManifest.CurrentFormat, default, "shop/orders", BackupTopology.Cluster, "redis:8", IsEncrypted: true,
+            default, "shop/orders", BackupTopology.Cluster, "redis:8", IsEncrypted: true,
             [file, file with { Name = name }]);
-        var line = Encoding.UTF8.GetBytes($"{BackupJson.Line(new StoredBackup(Id, manifest))}\n");
+        var line = Encoding.UTF8.GetBytes($"{Document.Write(new StoredBackup(Id, manifest))}\n");
         // The token is written over the first bytes.
         var tunnel = new MemoryStream();
         tunnel.Write([.. new byte[BackupTransfer.TokenBytes], .. line, .. s_content, .. sent]);

@@ -6,7 +6,7 @@ using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Twemproxy;
 
 namespace RedisInfra.Components.Tests.Backups;
@@ -119,7 +119,8 @@ public sealed class RestoreTests
         var run = await ClusterRun.OfAsync(() => Declare(topology, null));
 
         var (plan, job) = (PodOf(run.Mocks.InputsOf($"{name}-check")), PodOf(run.Mocks.InputsOf(name)));
-        var settings = BackupJson.Read<BackupSettings>($"{job["containers"]![0]!["env"]!.AsArray()[^1]!["value"]}")!;
+        var settings = Document.Read<BackupSettings>(
+            $"{job["containers"]![0]!["env"]!.AsArray()[^1]!["value"]}").Value!;
         Assert.Equal((place, databases), (settings.Place, settings.Restore!.Databases));
         Assert.InRange(settings.Restore.MaxMemory, 100 << 20, 512 << 20);
         Assert.Equal(

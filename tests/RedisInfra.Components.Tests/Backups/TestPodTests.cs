@@ -1,7 +1,7 @@
 using System.Text.Json;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components.Tests.Backups;
@@ -22,7 +22,8 @@ public sealed class TestPodTests
 
         var cronJob = JsonSerializer.SerializeToNode(run.Mocks.InputsOf("cache-backup-test")["spec"])!;
         var pod = cronJob["jobTemplate"]!["spec"]!["template"]!["spec"]!;
-        var test = BackupJson.Read<BackupSettings>($"{pod["containers"]![0]!["env"]!.AsArray()[^1]!["value"]}")!.Test!;
+        var test = Document.Read<BackupSettings>(
+            $"{pod["containers"]![0]!["env"]!.AsArray()[^1]!["value"]}").Value!.Test!;
         var config = ConfigText.Settings(test.Request.Config);
         Assert.Equal(("allkeys-lru", SystemUser.Restore.Rules), (test.Request.Policy, test.UserRules));
         Assert.Equal(($"{test.Request.MaxMemory}", "7mb"), (config["maxmemory"], config["maxmemory-clients"]));

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Redis.Diagnostics;
@@ -30,9 +30,9 @@ public sealed class BackupJobTests
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
         var refusal = SharedErrors.ServersHaveKeys.At("prod/cache");
-        var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
+        var logged = Document.Write(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
 
-        var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged));
+        var failure = BackupJob.Failure(job, [], Document.Read<LogLine>(logged).Value);
 
         Assert.Equal([refusal], failure.Diagnostics);
     }

@@ -1,6 +1,6 @@
 using k8s.Models;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes.Backups;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
@@ -53,7 +53,7 @@ public sealed class CronJobsTests
         var cronJob = new V1CronJob { Metadata = new() { Name = "backup", Uid = "cron" } };
         var job = new V1Job { Metadata = new() { Uid = "job", OwnerReferences = [new() { Uid = "cron" }] } };
         var report = new HoldReport(DateTimeOffset.UnixEpoch, Held: 1, "Keys have disappeared.") { Newest = "id" };
-        var message = BackupJson.Line(new LogLine("report", "") { Holds = report });
+        var message = Document.Write(new LogLine("report", "") { Holds = report });
         var state = new V1ContainerState { Terminated = new() { Message = message } };
         var pod = new V1Pod
         {

@@ -1,5 +1,5 @@
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes.Backups;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
@@ -16,7 +16,7 @@ public sealed class JobLogTests
     {
         var result = new string('a', length);
         LogLine[] lines = [new("copy", "restoring"), new(LogLine.Done, result)];
-        var parts = lines.SelectMany(line => $"{BackupJson.Line(line)}\n".Chunk(PartLength)).ToList();
+        var parts = lines.SelectMany(line => $"{Document.Write(line)}\n".Chunk(PartLength)).ToList();
         var reads = 0;
 
         var last = await JobLog.ReadLastLineAsync(tailLines =>

@@ -36,7 +36,7 @@ public class FinishReadinessTests
     {
         var refusals = FinishReadiness.Check("orders", TakeoverStage.Switched, At(TakeoverStage.Switched).Findings());
 
-        Assert.Equal(["RI8045", "RI8038"], refusals.Select(refusal => refusal.Code));
+        Assert.Equal(["RI8045", "RI5010"], refusals.Select(refusal => refusal.Code));
     }
 
     private static TakeoverProgress At(TakeoverStage stage) => new(new("prod"), new("old", stage, default!, []), new());

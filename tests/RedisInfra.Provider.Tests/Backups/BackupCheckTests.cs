@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
@@ -58,6 +60,18 @@ public sealed class BackupCheckTests
         Assert.Equal(commands, Commands);
         Assert.All(_cluster.Jobs, job => Assert.Equal(
             ("redis:8.2", 2), (job.Job.ReadSettings()!.Image, job.Job.ReadSettings()!.Servers.Count)));
+    }
+
+    [Theory]
+    [InlineData("fewer shards", "backup")]
+    [InlineData("retention", "")]
+    public async Task Update_SettingsOfTheCronJobAreUnreadable_ComparesWithTheState(string change, string commands)
+    {
+        AddCronJob(settings: "{");
+
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]));
+
+        Assert.Equal(commands, Commands);
     }
 
     [Theory]
@@ -164,7 +178,7 @@ public sealed class BackupCheckTests
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(BackupSettings settings)
     {
-        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(Document.Write(settings))));
         var template = Map(
             ("metadata", Map(("labels", Map(("a", new("b")))))),
             ("spec", Map(("containers", List(Map(("env", List(variable))))))));
@@ -172,9 +186,11 @@ public sealed class BackupCheckTests
         return Declare(spec, Deployment()).Add("job", Map(("template", template)));
     }
 
-    private void AddCronJob() => _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""
+    private void AddCronJob() => AddCronJob(Document.Write(s_running));
+
+    private void AddCronJob(string settings) => _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""
         { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
-          { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(s_running))}} }
+          { "name": "{{BackupLayout.Settings}}", "value": {{JsonSerializer.Serialize(settings)}} }
         ] }] } } } } }
         """);
 

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
@@ -112,7 +114,7 @@ public sealed class BackupKeyCheckTests
     private static ImmutableDictionary<string, PropertyValue> Inputs(string secret, string? declared = null)
     {
         var settings = s_settings with { IsEncrypted = secret != None };
-        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(Document.Write(settings))));
         var volume = Map(("name", new(BackupKey.Entry)), ("secret", Map(("secretName", new(secret)))));
         var pod = Map(
             ("containers", List(Map(("env", List(variable))))), ("volumes", secret == None ? List() : List(volume)));
@@ -129,7 +131,8 @@ public sealed class BackupKeyCheckTests
 
     private void AddCronJob(string key)
     {
-        var settings = BackupJson.Line(BackupJson.Line(s_settings with { RequiredFingerprint = s_fingerprints[key] }));
+        var settings = JsonSerializer.Serialize(
+            Document.Write(s_settings with { RequiredFingerprint = s_fingerprints[key] }));
         _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""
             { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
               { "name": "{{BackupLayout.Settings}}", "value": {{settings}} }

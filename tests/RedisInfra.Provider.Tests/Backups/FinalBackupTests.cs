@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Backups.Jobs;
@@ -199,7 +201,7 @@ public sealed class FinalBackupTests
             "target:b", new(Last: 1));
         _cluster.Add("CronJob", backup.CronJob)["spec"] = JsonNode.Parse($$"""
             { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
-              { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }
+              { "name": "{{BackupLayout.Settings}}", "value": {{JsonSerializer.Serialize(Document.Write(settings))}} }
             ] }] } } } } }
             """);
     }

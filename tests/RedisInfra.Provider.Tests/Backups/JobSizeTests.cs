@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Provider.Shared;
@@ -28,7 +30,7 @@ public sealed class JobSizeTests
         "prod/cache", BackupTopology.Cluster, [new("0", "a", 6379)], "redis:8", "target:b/cache", new(Last: 1));
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeKubernetes _cluster = new() { JobResult = BackupJson.Line(s_plan) };
+    private readonly FakeKubernetes _cluster = new() { JobResult = Document.Write(s_plan) };
 
     private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 
@@ -104,7 +106,7 @@ public sealed class JobSizeTests
           "initContainers": [
             { "name": "server", "restartPolicy": "Always", "resources": { "requests": {}, "limits": {} } }],
           "containers": [{ "name": "agent", "resources": { "requests": {}, "limits": {} }, "env": [
-            { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }] }]
+            { "name": "{{BackupLayout.Settings}}", "value": {{JsonSerializer.Serialize(Document.Write(settings))}} }] }]
         } } }
         """));
 

@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
@@ -33,7 +34,7 @@ public sealed class RestoreTests
     private static readonly BackupSettings s_other = s_latest with { Restore = new() { Backup = "two" } };
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeKubernetes _cluster = new() { JobResult = BackupJson.Line(s_plan) };
+    private readonly FakeKubernetes _cluster = new() { JobResult = Document.Write(s_plan) };
 
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
@@ -226,6 +227,21 @@ public sealed class RestoreTests
         Assert.DoesNotContain("RI7033", Output);
     }
 
+    [Theory]
+    [InlineData("{", "is damaged")]
+    [InlineData("""{"format":2}""", "has format 2")]
+    public async Task Record_IsUnreadable_BlocksTheRestoreButNotItsRemoval(string text, string flaw)
+    {
+        await CheckAsync(s_latest);
+        _cluster.Objects["Secret prod/cache-restore"]["data"] =
+            ObjectFacts.SecretData(KeyValuePair.Create("record", text));
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
+        await DeleteAsync();
+
+        Assert.Matches($"^RI5010 .*{flaw}.*redisinfra restore cache --abandon", refused.Message);
+    }
+
     [Fact]
     public async Task Delete_AfterTheRestore_LeavesNothing()
     {
@@ -254,7 +270,7 @@ public sealed class RestoreTests
     private static ImmutableDictionary<string, PropertyValue> Inputs(
         BackupSettings settings, string? image = null, string? memory = null, string? layout = null)
     {
-        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(Document.Write(settings))));
         var server = Map(("name", new("server")), ("resources", Map(("requests", Map()), ("limits", Map()))));
         var pod = Map(
             ("serviceAccountName", new("cache-restore")), ("initContainers", List(server)),

@@ -5,6 +5,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cluster.Topology;
@@ -188,7 +189,7 @@ public sealed class DeadNodeTests
     {
         var settings = new BackupSettings(
             "prod/cache", BackupTopology.Cluster, [new("0", "a", 6379)], "redis:8.2", "target:b/cache", new(Last: 1));
-        var variable = Bags.Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));
+        var variable = Bags.Map(("name", new(BackupLayout.Settings)), ("value", new(Document.Write(settings))));
         var template = Bags.Map(
             ("metadata", Bags.Map(("labels", Bags.Map(("a", new("b")))))),
             ("spec", Bags.Map(("containers", Bags.List(Bags.Map(("env", Bags.List(variable))))))));

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Storage;
@@ -195,7 +196,7 @@ public sealed class NfsCheckTests
             return new KubeException(HttpStatusCode.RequestTimeout, "Timeout", "not ready");
         }
 
-        var message = JsonSerializer.Serialize(_findings, FolderJson.Default.ExportFindings);
+        var message = Document.Write(_findings);
         var agent = new { name = "nfs-check", state = new { terminated = new { message } } };
         pod["status"] = JsonSerializer.SerializeToNode(new { containerStatuses = new[] { agent } });
         return null;

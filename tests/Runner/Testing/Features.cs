@@ -18,7 +18,7 @@ internal static class Features
         new("backups", "backups and restores", ["Backups"]),
         new("takeover", "taking over an existing Redis", ["Takeover"]),
         new("versions", "versions of Redis and Valkey, modules, and client libraries",
-            ["Versions", "Client", "Clients", "Connection", "Info", "Resp"]),
+            ["Versions", "Client", "Clients", "Connection", "Documents", "Info", "Resp"]),
         new("monitoring", "exporters, alerts and dashboards", ["Monitoring"]),
         new("storage", "volumes, data folders and persistence, and standalone servers",
             ["Storage", "Files", "Lifecycle", "Persistence", "Standalone"]),

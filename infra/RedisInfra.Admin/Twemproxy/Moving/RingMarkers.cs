@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
@@ -20,9 +21,8 @@ internal static class RingMarkers
             // A server that is too old for markers has none. It is refused later, with the reason.
             var reply = await SendAsync(
                 nodes, member, ServerMarker.Move.Read, "ERR unknown command", cancellationToken);
-            if (ServerMarker.TextOf(reply).Split('\n') is not [var fingerprint, var phase, var id])
-                return (member, null);
-            return (member, new RingMoveMarker(fingerprint, RingMoveStart.Read(phase), id));
+            var marker = Document.Read<RingMoveMarker>(ServerMarker.TextOf(reply) is [_, ..] text ? text : null);
+            return (member, marker.OrRefuse(member.Name, "The record of a move of keys", RingMoveMarker.WayOut));
         }
     }
 
@@ -30,7 +30,7 @@ internal static class RingMarkers
     public static Task WriteAsync(
         RingContext context, RingMoveMarker marker, Func<int, bool> receivesKeys, CancellationToken cancellationToken)
     {
-        var write = ServerMarker.Move.Write($"{marker.Fingerprint}\n{RingMoveStart.Word(marker.Phase)}\n{marker.Id}");
+        var write = ServerMarker.Move.Write(Document.Write(marker));
         // A server that only gives keys away may be out of memory, which may be the reason for the move. Its OOM error
         // is ignored, because the other servers have the marker.
         return Task.WhenAll(context.Members.Select(

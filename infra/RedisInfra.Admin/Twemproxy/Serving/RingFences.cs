@@ -3,6 +3,7 @@ using System.Globalization;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
@@ -23,7 +24,9 @@ internal static class RingFences
             var replies = await nodes.ExecuteAsync(member, [ServerMarker.Fence.Read], cancellationToken);
             return ServerMarker.TextOf(replies[0]);
         }));
-        return RingFenceText.ReadNewest(pool, texts);
+        return RingFenceText.ReadAll(pool, texts)
+            .Zip(members, (fence, member) => fence.OrRefuse(member.Name, "The stored ring", RingMoveMarker.WayOut))
+            .MaxBy(fence => fence?.Generation);
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
@@ -17,7 +18,7 @@ namespace RedisInfra.Agent.Backups.Planning;
 /// <param name="Databases">The databases that have a copy of this record.</param>
 /// <param name="Files">The master's counts for each finished file, by the file's index.</param>
 public sealed record RestoreProgress(
-    string Restore, IReadOnlyList<int> Databases, IReadOnlyDictionary<int, KeyCounts> Files)
+    string Restore, IReadOnlyList<int> Databases, IReadOnlyDictionary<int, KeyCounts> Files) : IDocument
 {
     /// <summary>The first part of the names of these keys.</summary>
     public const string KeyPrefix = "redisinfra:restore-progress:";
@@ -60,7 +61,7 @@ public sealed record RestoreProgress(
     {
         foreach (var text in copies.Values)
         {
-            if (BackupJson.Read<RestoreProgress>(text) is not { } record || record.Restore != restore)
+            if (Document.Read<RestoreProgress>(text).Value is not { } record || record.Restore != restore)
                 continue;
 
             var isInAllDatabases = record.Databases.All(database => copies.GetValueOrDefault(database) == text);

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Agent.Security.Planning;
 
 /// <summary>
@@ -9,6 +11,7 @@ namespace RedisInfra.Agent.Security.Planning;
 /// <param name="Authority">The CA from before the change; null while TLS is off.</param>
 /// <param name="Since">When a change began that isn't complete; null if there is none.</param>
 public sealed record CertificateRotation(Certificates Used, string? Authority, DateTimeOffset? Since = null)
+    : IDocument
 {
     /// <summary>The time after which the kubelets have written a changed Secret to all pods.</summary>
     public static readonly TimeSpan Spread = TimeSpan.FromSeconds(150);

@@ -42,6 +42,12 @@ internal static class MasterElection
             return Hold("no master answers, but the master's agent does, and a replica is still connected");
 
         var best = running.MaxBy(member => Rank(member, set))!;
+        if (FindDataOfUnknownAge(running, best) is { } unknown)
+        {
+            return Hold($"no master answers, and {unknown.Host} may have the newest data, but can't read its terms: "
+                + "see \"If a member can't read its terms\" in docs/explanation/sentinel-failover.md");
+        }
+
         if (best.Host != self.Host)
             return Hold($"no master answers, and {best.Host} has the newest data of the reachable members");
 
@@ -55,6 +61,18 @@ internal static class MasterElection
         var decision = PlanCampaign(input);
         var isConfirmed = decision.Step == MemberStep.Campaign && decision == input.Last;
         return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
+    }
+
+    /// <summary>
+    /// A member that may only rank below the best one because its terms are unreadable; null if there is none. If any
+    /// member has joined the set since its start, that member knows the set's term, and the failover goes ahead.
+    /// </summary>
+    private static MemberReport? FindDataOfUnknownAge(List<MemberReport> running, MemberReport best)
+    {
+        if (running.Exists(member => member.HasJoined))
+            return null;
+        return running.Find(member =>
+            member is { HasUnreadableTerms: true, Contents: Contents.Keys } && member.Host != best.Host);
     }
 
     /// <summary>

@@ -4,7 +4,7 @@ namespace RedisInfra.Agent.Sentinel.Planning;
 
 /// <summary>
 /// The pods that count for the majorities of a member's agent. The roster survives restarts of the agent and of its
-/// server, but not of the pod. Names in JSON never change.
+/// server, but not of the pod.
 /// </summary>
 /// <param name="Existing">
 /// The hosts of the members and Sentinels that were declared when this pod started, or have answered since. A scale-out

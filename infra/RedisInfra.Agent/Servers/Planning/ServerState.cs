@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Security.Planning;
 using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Agent.Servers.Planning;
@@ -9,7 +10,7 @@ namespace RedisInfra.Agent.Servers.Planning;
 /// depends on it, so the agent can be killed or replaced at any time.
 /// </summary>
 /// <param name="Password">The password of the agent's own user. It never leaves the pod.</param>
-public sealed record ServerState(string Password)
+public sealed record ServerState(string Password) : IDocument
 {
     /// <summary>The server process that the other properties describe; null before the first start.</summary>
     public ServerProcess? Process { get; init; }

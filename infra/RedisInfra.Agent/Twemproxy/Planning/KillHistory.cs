@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Twemproxy.Planning;
@@ -8,6 +9,7 @@ namespace RedisInfra.Agent.Twemproxy.Planning;
 /// <param name="Last">How the last process has ended, as a clause; null if none has.</param>
 /// <param name="OomKills">The last known value of <see cref="ProcessEnd.OomKills"/>.</param>
 public sealed record KillHistory(long Total, IReadOnlyList<DateTimeOffset> Times, string? Last, long OomKills)
+    : IDocument
 {
     private const int Sigkill = 9;
 

@@ -28,15 +28,19 @@ public sealed record ProxyPool(string Name, int Port, string Settings, string Ri
     /// <summary>
     /// Returns the pool with the ring that its shards allow, or closed. The fence with the highest generation counts,
     /// because a shard may have been restored from an old snapshot. At least half of the shards must answer, so that a
-    /// single outdated shard doesn't decide.
+    /// single outdated shard doesn't decide. An unreadable fence counts as no answer.
     /// </summary>
     /// <param name="answers">For each shard, its <see cref="RingFenceText"/>; "" for none, null if unreachable.</param>
     public ProxyPool AllowedBy(IReadOnlyList<string?> answers)
     {
-        var received = answers.OfType<string>().ToList();
+        var received = RingFenceText.ReadAll(Name, [.. answers.OfType<string>()]);
         if (received.Count * 2 < answers.Count)
             return this with { Closed = $"only {received.Count} of {answers.Count} shards answer" };
-        var newest = RingFenceText.ReadNewest(Name, received);
+        var hasTooFewReadable = received.Count(fence => fence.Flaw is null) * 2 < answers.Count;
+        if (hasTooFewReadable)
+            return this with { Closed = "the shards' ring is unreadable: redisinfra status names the shards" };
+
+        var newest = received.Select(fence => fence.Value).MaxBy(fence => fence?.Generation);
         if (newest is null)
             return this;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Agent.Twemproxy.Planning;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace RedisInfra.Agent.Twemproxy.Planning;
 /// </summary>
 /// <param name="Pools">The pools as their shards have allowed them; null if they must be asked.</param>
 /// <param name="HasFront">Whether clients connect to HAProxy.</param>
-public sealed record ProxyState(IReadOnlyList<ProxyPool>? Pools = null, bool HasFront = false)
+public sealed record ProxyState(IReadOnlyList<ProxyPool>? Pools = null, bool HasFront = false) : IDocument
 {
     /// <summary>The nutcracker processes, one for each password.</summary>
     public IReadOnlyList<Nutcracker> Nutcrackers { get; init; } = [];

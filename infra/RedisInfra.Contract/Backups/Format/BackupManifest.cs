@@ -1,9 +1,9 @@
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Contract.Backups.Format;
 
 /// <summary>Describes a backup. The manifest is stored last, so a folder without a manifest isn't a backup.</summary>
-/// <param name="Format">The version of this description.</param>
 /// <param name="Time">The moment whose data all files have.</param>
 /// <param name="Deployment">"namespace/name".</param>
 /// <param name="Topology">The topology of that deployment.</param>
@@ -15,14 +15,11 @@ namespace RedisInfra.Contract.Backups.Format;
 /// </param>
 /// <param name="Files">The snapshots, one for each shard.</param>
 public sealed record BackupManifest(
-    int Format, DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
-    IReadOnlyList<BackupFile> Files)
+    DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
+    IReadOnlyList<BackupFile> Files) : IDocument
 {
     /// <summary>The manifest's name in the folder of its backup.</summary>
     public const string FileName = "manifest.json";
-
-    /// <summary>The only <see cref="Format"/> that this version reads and writes.</summary>
-    public const int CurrentFormat = 1;
 
     /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
     public string? Ring { get; init; }

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Contract.Backups.Format;
 
 /// <summary>
@@ -5,7 +7,7 @@ namespace RedisInfra.Contract.Backups.Format;
 /// release, so deleting or damaging this file can only bring a hold back.
 /// </summary>
 /// <param name="Backups">The ids of the released backups.</param>
-public sealed record BackupRelease(IReadOnlyList<string> Backups)
+public sealed record BackupRelease(IReadOnlyList<string> Backups) : IDocument
 {
     /// <summary>Its name in the folder of a witness.</summary>
     public const string FileName = "release.json";

@@ -17,15 +17,13 @@ public static class ManifestRules
     public static string? FindFlaw(BackupManifest manifest)
     {
         var files = manifest.Files;
-        if (manifest.Format != BackupManifest.CurrentFormat)
-            return UnknownFormat(manifest.Format);
-        if (files.Count == 0 || files.Any(file => file is null))
+        if (files.Count == 0)
             return "doesn't describe its files";
         if (!files.All(file => IsFileName(file.Name)) || files.DistinctBy(file => file.Name).Count() < files.Count)
             return "names a file twice, or outside of its folder";
-        if (manifest.Holds.Any(hold => hold is null || StoredBackup.TimeOf(hold.Id) is null))
+        if (manifest.Holds.Any(hold => StoredBackup.TimeOf(hold.Id) is null))
             return "has a hold that names no backup";
-        if (!Enum.IsDefined(manifest.Topology) || !NamesIn(manifest).All(IsPrintable))
+        if (!NamesIn(manifest).All(IsPrintable))
             return "has an invalid name";
         if (manifest.Sequence > MaxTotal || !HasPossibleNumbers(files))
             return "has a number that is negative or too large";
@@ -42,24 +40,14 @@ public static class ManifestRules
     public static bool IsFileName(string name) =>
         name is [not '.', ..] && !name.Contains('\\', StringComparison.Ordinal) && name == Path.GetFileName(name);
 
-    /// <summary>Why a text isn't a manifest. Of a newer format, only the number is known.</summary>
-    internal static string ExplainInvalid(string text) =>
-        BackupJson.Read<Header>(text) is { Format: not BackupManifest.CurrentFormat } header
-            ? UnknownFormat(header.Format)
-            : "isn't valid JSON, or lacks a field";
-
-    private static string UnknownFormat(int format) => format > BackupManifest.CurrentFormat
-        ? $"has format {format}, which needs a newer version of RedisInfra"
-        : $"has the unknown format {format}";
-
-    private static IEnumerable<string?> NamesIn(BackupManifest manifest) =>
+    private static IEnumerable<string> NamesIn(BackupManifest manifest) =>
     [
         manifest.Deployment, manifest.Image, manifest.ClusterIdentity, manifest.KeyFingerprint ?? "",
         .. manifest.Holds.SelectMany(hold => new[] { hold.Origin, hold.Drop }),
         .. manifest.Files.SelectMany(file => file.Modules.Concat([file.Name, file.Shard, file.Server])),
     ];
 
-    private static bool IsPrintable(string? name) => name is { Length: <= MaxNameLength } && !name.Any(char.IsControl);
+    private static bool IsPrintable(string name) => name.Length <= MaxNameLength && !name.Any(char.IsControl);
 
     private static bool HasPossibleNumbers(IReadOnlyList<BackupFile> files)
     {
@@ -93,6 +81,4 @@ public static class ManifestRules
         return RingFenceText.ReadLines("", ring.Split('\n')) is { } pool
             && pool.Servers.All(server => filesOfShard[server.Name].Count() == 1);
     }
-
-    private sealed record Header(int Format);
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Documents;
+
 namespace RedisInfra.Contract.Backups.Format;
 
 /// <summary>
@@ -8,7 +10,7 @@ namespace RedisInfra.Contract.Backups.Format;
 /// <param name="Time">When it ended.</param>
 /// <param name="HasPassed">True if all files were restored; false if a file is damaged.</param>
 /// <param name="Summary">What was restored, or what is wrong.</param>
-public sealed record RestoreTest(DateTimeOffset Time, bool HasPassed, string Summary)
+public sealed record RestoreTest(DateTimeOffset Time, bool HasPassed, string Summary) : IDocument
 {
     /// <summary>Its name in the folder of its backup.</summary>
     public const string FileName = "test.json";

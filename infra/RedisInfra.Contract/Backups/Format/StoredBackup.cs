@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -12,7 +13,7 @@ namespace RedisInfra.Contract.Backups.Format;
 /// <param name="Test">
 /// The latest test result; null if the backup was never tested, or if the result is unreadable.
 /// </param>
-public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTest? Test = null)
+public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTest? Test = null) : IDocument
 {
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int RandomDigits = 6;
@@ -68,7 +69,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     public static StoredBackup Parse(string id, IReadOnlyList<StoredFile> files, BackupSigner? signer)
     {
         List<string> reasons = [];
-        var manifest = ReadTrusted<BackupManifest>(BackupManifest.FileName, ManifestRules.ExplainInvalid);
+        var manifest = ReadTrusted<BackupManifest>(BackupManifest.FileName);
         if (manifest is not null && ManifestRules.FindFlaw(manifest) is { } flaw)
         {
             reasons.Add($"{BackupManifest.FileName} {flaw}");
@@ -86,8 +87,8 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
         var release = Find(BackupRelease.FileName);
         var isReleaseTrusted = release is not null && Check(release) == SignatureFault.None;
-        var released = isReleaseTrusted ? BackupJson.Read<BackupRelease>(release!.Text)?.Backups : null;
-        var unverified = BackupJson.Read<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
+        var released = isReleaseTrusted ? Document.Read<BackupRelease>(release!.Text).Value?.Backups : null;
+        var unverified = Document.Peek<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
         var namedFingerprint = FingerprintIn(unverified);
         var isUnverifiable =
             signer is not null && namedFingerprint is not null && namedFingerprint != signer.Fingerprint;
@@ -110,19 +111,20 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             ? signer.Check($"{id}/{file.Name}", file.Text)
             : SignatureFault.None;
 
-        T? ReadTrusted<T>(string name, Func<string, string>? explainInvalid = null) where T : class
+        T? ReadTrusted<T>(string name) where T : class, IDocument
         {
             if (Find(name) is not { } file)
                 return null;
 
+            var content = Document.Read<T>(file.Text);
             if (file.ReadFailure is { } failure)
                 reasons.Add($"{name} couldn't be read: {failure}");
             else if (Check(file) != SignatureFault.None)
                 reasons.Add($"{name} isn't signed with the key");
-            else if (BackupJson.Read<T>(file.Text) is { } content)
-                return content;
+            else if (content.Flaw is not null)
+                reasons.Add($"{name} {content.Flaw}");
             else
-                reasons.Add($"{name} {explainInvalid?.Invoke(file.Text) ?? "is damaged"}");
+                return content.Value;
             return null;
         }
     }

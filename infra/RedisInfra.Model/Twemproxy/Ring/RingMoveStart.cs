@@ -87,22 +87,12 @@ public static class RingMoveStart
         return RingChangePlanner.Same(stored, to) ? true : null;
     }
 
-    /// <summary>The name of a phase in messages and markers.</summary>
+    /// <summary>The name of a phase in messages.</summary>
     public static string Word(RingMovePhase phase) => phase switch
     {
         RingMovePhase.Copying => "copying",
         RingMovePhase.Stopping => "stopping",
         RingMovePhase.Switched => "switched",
         _ => "not started",
-    };
-
-    /// <summary>
-    /// Reads the phase of a marker; for an unknown word, the phase that allows the least to be undone.
-    /// </summary>
-    public static RingMovePhase Read(string word) => word switch
-    {
-        "copying" => RingMovePhase.Copying,
-        "stopping" => RingMovePhase.Stopping,
-        _ => RingMovePhase.Switched,
     };
 }

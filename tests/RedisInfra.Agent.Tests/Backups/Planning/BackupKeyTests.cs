@@ -2,6 +2,7 @@ using System.Text;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Tests.Backups.Planning;
@@ -126,8 +127,8 @@ public sealed class BackupKeyTests
         int day, BackupSigner? writer, BackupSigner? reader, string cluster = "a", string deployment = "shop/orders")
     {
         var id = Id(day);
-        var json = BackupJson.Write(new BackupManifest(
-            1, StoredBackup.TimeOf(id)!.Value, deployment, BackupTopology.Standalone, "redis:8", writer is not null,
+        var json = Document.WriteIndented(new BackupManifest(
+            StoredBackup.TimeOf(id)!.Value, deployment, BackupTopology.Standalone, "redis:8", writer is not null,
             [new("a.rdb", 1, "c0ffee", 1)])
         {
             ClusterIdentity = cluster,

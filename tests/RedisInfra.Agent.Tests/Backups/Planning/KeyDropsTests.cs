@@ -76,10 +76,10 @@ public sealed class KeyDropsTests
         string.Join(' ', KeySample.DatabasesOf(new(new("a", "a", 1), $"maxmemory_policy:{policy}\n{keyspace}"))));
 
     private static BackupManifest Pool(string? ring, params long[] keys) =>
-        new(1, default, "shop/orders", BackupTopology.Twemproxy, "", false, [.. keys.Select(FileOf)]) { Ring = ring };
+        new(default, "shop/orders", BackupTopology.Twemproxy, "", false, [.. keys.Select(FileOf)]) { Ring = ring };
 
     private static BackupManifest Cluster(string[] slots, params long[] keys) => new(
-        1, default, "shop/orders", BackupTopology.Cluster, "", false,
+        default, "shop/orders", BackupTopology.Cluster, "", false,
         [.. keys.Select((count, shard) => FileOf(count, shard) with { Slots = slots[shard] })]);
 
     private static BackupFile FileOf(long keys, int shard) => new($"shard-{shard}.rdb", 1, "", keys)

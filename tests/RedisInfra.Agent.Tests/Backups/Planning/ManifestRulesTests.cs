@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Ring;
 
@@ -13,7 +14,7 @@ public sealed class ManifestRulesTests
     private const string Id = "20270105T120000Z-abcdef";
 
     private static readonly BackupManifest s_cluster = new(
-        1, StoredBackup.TimeOf(Id)!.Value, "shop/orders", BackupTopology.Cluster, "redis:8", false,
+        StoredBackup.TimeOf(Id)!.Value, "shop/orders", BackupTopology.Cluster, "redis:8", false,
         [
             new("a.rdb", 1, "c0ffee", 1) { Shard = "a", Slots = "0-99" },
             new("b.rdb", 1, "c0ffee", 1) { Shard = "b", Slots = "100-16383" },
@@ -22,14 +23,14 @@ public sealed class ManifestRulesTests
 
     [Theory]
     [InlineData("format", "2", "needs a newer version")]
-    [InlineData("format", "-1", "unknown format")]
-    [InlineData("files", "null", "lacks a field")]
-    [InlineData("files", "[null]", "doesn't describe its files")]
-    [InlineData("files", "[{}]", "lacks a field")]
-    [InlineData("deployment", "null", "lacks a field")]
+    [InlineData("format", "-1", "is damaged")]
+    [InlineData("files", "null", "is damaged")]
+    [InlineData("files", "[null]", "is damaged")]
+    [InlineData("files", "[{}]", "is damaged")]
+    [InlineData("deployment", "null", "is damaged")]
     [InlineData("deployment", "\"\\u001b[2J\"", "invalid name")]
-    [InlineData("time", "\"soon\"", "lacks a field")]
-    [InlineData("topology", "77", "invalid name")]
+    [InlineData("time", "\"soon\"", "is damaged")]
+    [InlineData("topology", "77", "is damaged")]
     [InlineData("sequence", "9223372036854775807", "too large")]
     [InlineData("ring", "\"nonsense\"", "ring")]
     [InlineData("file.name", "\"../a.rdb\"", "outside of its folder")]
@@ -37,9 +38,9 @@ public sealed class ManifestRulesTests
     [InlineData("file.keys", "-1", "negative")]
     [InlineData("file.bytes", "9223372036854775807", "too large")]
     [InlineData("file.databases", "[-1]", "negative")]
-    [InlineData("file.databases", "null", "lacks a field")]
+    [InlineData("file.databases", "null", "is damaged")]
     [InlineData("file.persistentKeys", "{\"0\":-1}", "negative")]
-    [InlineData("file.modules", "[null]", "invalid name")]
+    [InlineData("file.modules", "[null]", "is damaged")]
     [InlineData("file.slots", "\"nonsense\"", "each slot")]
     [InlineData("file.slots", "\"0-99999\"", "each slot")]
     [InlineData("file.slots", "\"0-98\"", "each slot")]
@@ -47,7 +48,7 @@ public sealed class ManifestRulesTests
     [InlineData("file.slots", "null", "each slot")]
     public void Parse_OneFieldIsOdd_IsUnreadable(string field, string json, string reason)
     {
-        var manifest = JsonNode.Parse(BackupJson.Write(s_cluster))!;
+        var manifest = JsonNode.Parse(Document.WriteIndented(s_cluster))!;
         var parent = field.StartsWith("file.", StringComparison.Ordinal) ? manifest["files"]![0]! : manifest;
         parent[field.Split('.')[^1]] = JsonNode.Parse(json);
 
@@ -82,13 +83,13 @@ public sealed class ManifestRulesTests
             Ring = RingFenceText.Lines(ring),
         };
 
-        Assert.Equal(isUnreadable, Parse(BackupJson.Write(pool)).IsUnreadable);
+        Assert.Equal(isUnreadable, Parse(Document.WriteIndented(pool)).IsUnreadable);
     }
 
     [Fact]
     public void Parse_TimeIsLongAfterTheId_IsUsableWithTheTimeOfTheId()
     {
-        var backup = Parse(BackupJson.Write(s_cluster with { Time = DateTimeOffset.MaxValue }));
+        var backup = Parse(Document.WriteIndented(s_cluster with { Time = DateTimeOffset.MaxValue }));
 
         Assert.Equal((s_cluster.Time, false), (backup.Manifest?.Time, backup.IsUnreadable));
     }

@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Diagnostics;
 
@@ -53,7 +54,7 @@ public sealed class RestorePlannerTests
         var plan = Planner().Plan(backup, [backup], []);
 
         Assert.Contains("restore.serverImage", Assert.Single(plan.Warnings));
-        Assert.DoesNotContain("evil", BackupJson.Line(plan));
+        Assert.DoesNotContain("evil", Document.Write(plan));
     }
 
     [Fact]
@@ -78,7 +79,7 @@ public sealed class RestorePlannerTests
     {
         var file = new BackupFile("shard.rdb", bytes, "", keys) { UsedMemory = bytes, DataMemory = bytes };
         var manifest = new BackupManifest(
-            BackupManifest.CurrentFormat, DateTimeOffset.UnixEpoch, "prod/cache", BackupTopology.Cluster, "redis:8",
+            DateTimeOffset.UnixEpoch, "prod/cache", BackupTopology.Cluster, "redis:8",
             IsEncrypted: false, [.. Enumerable.Repeat(file, shards)]);
         var settings = new BackupSettings("prod/cache", BackupTopology.Cluster, [], "redis:8", "", new(Last: 1))
         {
@@ -105,6 +106,6 @@ public sealed class RestorePlannerTests
         var time = DateTimeOffset.UnixEpoch.AddDays(day);
         return new(
             StoredBackup.NewId(time, Guid.Empty),
-            new(1, time, "shop/orders", BackupTopology.Standalone, "redis:8", false, [new("a", 1, "", keys)]));
+            new(time, "shop/orders", BackupTopology.Standalone, "redis:8", false, [new("a", 1, "", keys)]));
     }
 }

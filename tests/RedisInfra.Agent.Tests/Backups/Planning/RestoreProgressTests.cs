@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Backups.Planning;
-using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
@@ -22,9 +22,9 @@ public sealed class RestoreProgressTests
         string restore, int persistentKeys, string otherCopy, bool isTrusted)
     {
         var info = InfoText.Parse($"db0:keys={persistentKeys + 5},expires=5");
-        Dictionary<int, string> copies = new() { [0] = BackupJson.Line(s_oneFile) };
+        Dictionary<int, string> copies = new() { [0] = Document.Write(s_oneFile) };
         if (otherCopy != "flushed")
-            copies[3] = BackupJson.Line(otherCopy == "same" ? s_oneFile : s_empty);
+            copies[3] = Document.Write(otherCopy == "same" ? s_oneFile : s_empty);
 
         var record = RestoreProgress.Read(restore, info, copies);
 
@@ -38,7 +38,7 @@ public sealed class RestoreProgressTests
     [InlineData("promoted", 7, false)]
     public void Read_AfterAnEviction_TrustsNoRecord(string runId, int evicted, bool isTrusted)
     {
-        var text = BackupJson.Line(s_oneFile.For(InfoText.Parse("run_id:old\nevicted_keys:7")));
+        var text = Document.Write(s_oneFile.For(InfoText.Parse("run_id:old\nevicted_keys:7")));
         var info = InfoText.Parse($"run_id:{runId}\nevicted_keys:{evicted}\ndb0:keys=20,expires=1");
 
         var record = RestoreProgress.Read(Restore, info, new Dictionary<int, string> { [0] = text, [3] = text });

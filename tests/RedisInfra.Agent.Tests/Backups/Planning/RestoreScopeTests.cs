@@ -25,7 +25,7 @@ public sealed class RestoreScopeTests
     public void Narrow_Always_SaysWhatIsFilled_AndRefusesDatabasesThatTheBackupLacks()
     {
         BackupFile[] files = [new("", 0, "", 1) { Databases = [0] }];
-        var manifest = new BackupManifest(1, default, "", BackupTopology.Cluster, "", false, files);
+        var manifest = new BackupManifest(default, "", BackupTopology.Cluster, "", false, files);
 
         var plan = new RestoreScope { Shards = [2, 0] }.Narrow(s_plan, Settings(shards: 3), manifest);
         var refusal = Assert.Throws<DiagnosticException>(

@@ -58,7 +58,7 @@ public class RetentionTests
     {
         var time = s_now.AddHours(-hoursAgo);
         return new(
-            StoredBackup.NewId(time, Guid.Empty), new(1, time, deployment, BackupTopology.Cluster, "", false, []),
+            StoredBackup.NewId(time, Guid.Empty), new(time, deployment, BackupTopology.Cluster, "", false, []),
             passed is { } hasPassed ? new(time, hasPassed, "") : null);
     }
 

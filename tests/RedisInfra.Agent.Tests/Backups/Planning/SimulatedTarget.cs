@@ -49,7 +49,7 @@ internal sealed class SimulatedTarget
                 PersistentKeys = new Dictionary<int, long> { [0] = count },
             }),
         ];
-        var taken = new BackupManifest(1, time, settings.Deployment, settings.Topology, "", true, files)
+        var taken = new BackupManifest(time, settings.Deployment, settings.Topology, "", true, files)
         {
             ClusterIdentity = settings.ClusterIdentity,
             KeyFingerprint = settings.KeyFingerprint,

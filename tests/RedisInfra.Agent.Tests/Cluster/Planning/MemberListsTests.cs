@@ -28,7 +28,7 @@ public class MemberListsTests
     [Theory]
     [InlineData("")]
     [InlineData("null")]
-    [InlineData("""[{"host":"a"}]""")]
+    [InlineData("""{"members":[{"host":"a"}]}""")]
     public void ReadMembers_MalformedFile_IsUnreadableAndNotEmpty(string file) =>
         Assert.Throws<IOException>(() => MemberLists.ReadMembers(file));
 }

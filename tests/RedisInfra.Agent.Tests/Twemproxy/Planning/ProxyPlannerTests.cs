@@ -11,7 +11,8 @@ public sealed class ProxyPlannerTests
 
     [Theory]
     [InlineData(null, "", null)]
-    [InlineData(null, "999 x", "999 open\n  redis: false")]
+    [InlineData(null, "999 x", $"1 open\n{Ring}")]
+    [InlineData("the shards' ring is unreadable: redisinfra status names the shards", "9 x", "9 open\n  redis: false")]
     [InlineData(null, $"1 closed\n{Ring}", $"2 open\n{Ring}")]
     [InlineData("it is closed while keys move", $"2 closed\n{Ring}", $"1 open\n{Ring}")]
     [InlineData("only 0 of 2 shards answer", null, null)]

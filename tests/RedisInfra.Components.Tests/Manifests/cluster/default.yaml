@@ -314,33 +314,15 @@ version: (digest)
 ---
 # PodFiles cache-set
 files:
-  members: |-
-    [
-      {
-        "shard": 0,
-        "host": "cache-0-0.cache-nodes.default.svc.cluster.local"
-      },
-      {
-        "shard": 0,
-        "host": "cache-0-1.cache-nodes.default.svc.cluster.local"
-      },
-      {
-        "shard": 1,
-        "host": "cache-1-0.cache-nodes.default.svc.cluster.local"
-      },
-      {
-        "shard": 1,
-        "host": "cache-1-1.cache-nodes.default.svc.cluster.local"
-      },
-      {
-        "shard": 2,
-        "host": "cache-2-0.cache-nodes.default.svc.cluster.local"
-      },
-      {
-        "shard": 2,
-        "host": "cache-2-1.cache-nodes.default.svc.cluster.local"
-      }
-    ]
+  members:
+    format: 1
+    members:
+    - {host: cache-0-0.cache-nodes.default.svc.cluster.local, shard: 0}
+    - {host: cache-0-1.cache-nodes.default.svc.cluster.local, shard: 0}
+    - {host: cache-1-0.cache-nodes.default.svc.cluster.local, shard: 1}
+    - {host: cache-1-1.cache-nodes.default.svc.cluster.local, shard: 1}
+    - {host: cache-2-0.cache-nodes.default.svc.cluster.local, shard: 2}
+    - {host: cache-2-1.cache-nodes.default.svc.cluster.local, shard: 2}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   name: cache-set

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 
 namespace RedisInfra.Model.Tests.Backups.Format;
 
@@ -9,11 +10,11 @@ public sealed class StoredBackupTests
 
     private static readonly BackupSigner s_signer = new("the key");
 
-    private static readonly string s_manifest = BackupJson.Write(new BackupManifest(
-        1, default, "shop/orders", BackupTopology.Standalone, "redis:8", true, [new("a.rdb", 1, "c0ffee", 1)]));
+    private static readonly string s_manifest = Document.WriteIndented(new BackupManifest(
+        default, "shop/orders", BackupTopology.Standalone, "redis:8", true, [new("a.rdb", 1, "c0ffee", 1)]));
 
     private static readonly string s_signed = s_signer.Sign($"{Id}/manifest.json", s_manifest);
-    private static readonly string s_passed = BackupJson.Write(new RestoreTest(default, true, ""));
+    private static readonly string s_passed = Document.WriteIndented(new RestoreTest(default, true, ""));
 
     [Theory]
     [InlineData(true)]
@@ -60,7 +61,7 @@ public sealed class StoredBackupTests
     [Fact]
     public void Parse_Release_OnlyCountsIfItIsSignedForThisFolder_AndNeverSpoilsTheBackup()
     {
-        var json = BackupJson.Write(new BackupRelease([OtherId]));
+        var json = Document.WriteIndented(new BackupRelease([OtherId]));
         var signed = s_signer.Sign($"{Id}/release.json", json);
 
         foreach (var text in new[] { signed, json, signed[..^9], "", s_signer.Sign($"{OtherId}/release.json", json) })

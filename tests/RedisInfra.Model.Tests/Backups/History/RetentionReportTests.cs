@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Redis.Diagnostics;
 
@@ -18,10 +19,10 @@ public sealed class RetentionReportTests
     public void Judge_JobHasSucceededAndLeftBackups_ReportsThem(int undeleted, string code, Severity severity)
     {
         var left = RetentionReport.Create([s_unreadable], undeleted, undeleted == 0 ? null : new string('x', 9000));
-        var message = BackupJson.Line(new HoldReport(s_now, 0, "") { Retention = left });
+        var message = Document.Write(new LogLine("report", "") { Holds = new(s_now, 0, "") { Retention = left } });
         var history = new JobHistory("orders-backup", s_now, TimeSpan.FromHours(2), s_now, null)
         {
-            Holds = BackupJson.Read<HoldReport>(message),
+            Holds = Document.Read<LogLine>(message).Value!.Holds,
         };
 
         var finding = history.Judge(s_now, isTest: false);

@@ -35,7 +35,7 @@ public sealed class RingFenceTextTests
     {
         var fence = new RingFence(long.MaxValue, isMoving, s_four with { HashTag = "\\\"" }, isMoving ? Ring(6) : null);
 
-        var read = RingFenceText.Read("cache", RingFenceText.Format(fence));
+        var read = RingFenceText.Read("cache", RingFenceText.Format(fence)).Value;
 
         Assert.NotNull(read);
         Assert.Equal(RingFenceText.Format(fence), RingFenceText.Format(read));
@@ -44,14 +44,15 @@ public sealed class RingFenceTextTests
     }
 
     [Theory]
-    [InlineData("")]
+    [InlineData("format 2\n7 open\n  servers:\n   - h:1:1 a")]
+    [InlineData("7 open\n  hash: future\n  servers:\n   - h:1:1 a")]
     [InlineData("7")]
     [InlineData("x open\n  servers:\n   - h:1:1 a")]
     [InlineData("7 ajar\n  servers:\n   - h:1:1 a")]
     [InlineData("7 open\n  servers:")]
     [InlineData("7 open\n  color: red\n  servers:\n   - h:1:1 a")]
     [InlineData("7 open\n  servers:\n   - h:1:1 a\nother:")]
-    public void Read_AnythingElse_IsNothing(string text) => Assert.Null(RingFenceText.Read("cache", text));
+    public void Read_AnythingElse_IsUnreadable(string text) => Assert.NotNull(RingFenceText.Read("cache", text).Flaw);
 
     private static RingPool Ring(int servers) => new("cache", [.. Enumerable.Range(0, servers)
         .Select(i => new RingServer($"cache-{i}", $"h-{i}.", 6379, 1 + i % 2))]);

@@ -57,18 +57,11 @@ public sealed class RingMoveStartTests
         Assert.StartsWith("RI3446 servers s1: ", refused.Message);
     }
 
-    [Theory]
-    [InlineData(RingMovePhase.Copying)]
-    [InlineData(RingMovePhase.Stopping)]
-    [InlineData(RingMovePhase.Switched)]
-    public void Read_AWord_IsThePhase(RingMovePhase phase) =>
-        Assert.Equal(phase, RingMoveStart.Read(RingMoveStart.Word(phase)));
-
     private static ImmutableArray<(Member Server, RingMoveMarker? Mark)> Marks(
         string fingerprint, params string?[] phases) =>
     [
         .. phases.Select((phase, i) => (new Member($"s{i}", i, 0, "h", 1 + i),
-            phase is null ? null : new RingMoveMarker(fingerprint, RingMoveStart.Read(phase.Split(':')[0]),
+            phase is null ? null : new RingMoveMarker(fingerprint, Enum.Parse<RingMovePhase>(phase.Split(':')[0], true),
                 phase.Split(':')[^1]))),
     ];
 }
