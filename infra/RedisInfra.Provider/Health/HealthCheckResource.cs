@@ -42,9 +42,17 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
     private readonly ConcurrentBag<(Urn Urn, KubeTarget Target)> _created = [];
 
+    /// <summary>The checks that the program of this run declares, by their deployments.</summary>
+    private readonly ConcurrentDictionary<(KubeTarget Target, string? Name), Urn> _declared = new();
+
     protected override Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<Declaration>? inputs, List<CheckFailure> failures,
-        CancellationToken cancellationToken) => _footprint.WriteAsync(request, cancellationToken);
+        CancellationToken cancellationToken)
+    {
+        if (KubernetesSettings.In(request.NewInputs) is { Deployment: { } name } settings)
+            _declared[(settings.Target, name)] = request.Urn;
+        return _footprint.WriteAsync(request, cancellationToken);
+    }
 
     /// <summary>The deletion of a kept PVC is no drift, so the record of these PVCs causes no update.</summary>
     public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
@@ -107,6 +115,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
 
     protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {
+        RefuseStillDeclared(urn, inputs.Kubernetes);
         await RefuseProtectedAsync(inputs, cancellationToken);
         var isReplaced = _created.Contains((urn, inputs.Kubernetes.Target));
         if (!isReplaced)
@@ -141,6 +150,18 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
     private static bool FailsTheUpdate(Finding finding) =>
         finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
+
+    /// <summary>A component with another URN may have adopted the objects that this deletion would remove.</summary>
+    private void RefuseStillDeclared(Urn urn, KubernetesSettings settings)
+    {
+        if (!_declared.TryGetValue((settings.Target, settings.Deployment), out var owner) || owner.Equals(urn))
+            return;
+        throw new DiagnosticException(ArgumentErrors.Duplicate.At(
+            $"{settings.Namespace}/{settings.Deployment}",
+            "The state has this deployment twice, and deleting one component would delete the objects of both.",
+            remedy: "Find the component that is no longer declared with `pulumi stack --show-urns`, and remove it "
+                + "from the state only: `pulumi state delete --target-dependents URN`."));
+    }
 
     private async Task RefuseProtectedAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {

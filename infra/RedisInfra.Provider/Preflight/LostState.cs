@@ -72,7 +72,8 @@ internal static class LostState
                 needs.Subject,
                 "The deployment isn't in the state of this stack, but its objects exist in the cluster: "
                 + $"{Amounts.List(found.Keys.Select(address => address.DisplayName))}.",
-                remedy: "Nothing was changed. Use the stack and the backend that deployed it, or choose another name. "
+                remedy: "Nothing was changed. If only its Pulumi name or parent has changed, give it a Pulumi alias. "
+                    + "Otherwise, use the stack and the backend that deployed it, or choose another name. "
                     + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
                     + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
                     + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");

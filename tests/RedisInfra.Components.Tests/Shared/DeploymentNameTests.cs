@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components.Tests.Shared;
 
@@ -64,6 +65,20 @@ public sealed class DeploymentNameTests
 
         await stack.RefusesAsync("name: second", "RI4607 ", "Name would change from first to second");
         await stack.RefusesAsync("", "RI4607 ", "Name would change from first to cache");
+    }
+
+    [Fact]
+    public async Task Delete_AnotherPulumiNameHasAdoptedTheDeployment_IsRefused()
+    {
+        var stack = await FakeStack.DeployAsync("standalone");
+        var (urn, inputs, outputs) = stack.State["cache-last-check"];
+        var provider = stack.Cluster.Provider(new());
+        await provider.Check(new(new($"{urn}".Replace("::cache", "::west")), inputs, inputs, []), default);
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(
+            () => provider.Delete(new(urn, "id", outputs, TimeSpan.Zero, inputs), default));
+
+        refusal.Message.Says("RI2026 prod/cache", "pulumi state delete");
     }
 
     private static void DeclareCache(string topology, string resourceName, string @namespace) =>
