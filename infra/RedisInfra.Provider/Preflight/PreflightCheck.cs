@@ -17,7 +17,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     public async Task<IReadOnlyList<Diagnostic>> RunAsync(
         Urn urn, PropertyBag old, PropertyBag inputs, CancellationToken cancellationToken)
     {
-        if (inputs.Find("kubernetes") is not { } access)
+        if (KubernetesSettings.WithoutLabels(inputs).Find("kubernetes") is not { } access)
             return [];
         var allNeeds = DeploymentNeeds.From(inputs);
         var recorded = old.IsEmpty ? null : DeploymentNeeds.From(old);

@@ -53,6 +53,12 @@ internal sealed record KubernetesSettings(
         };
     }
 
+    /// <summary>The inputs of a resource without the user's labels, on which no plan depends.</summary>
+    public static PropertyBag WithoutLabels(PropertyBag bag) =>
+        bag.Find("kubernetes") is { } value && value.TryGetMap(out var map)
+            ? bag.SetItem("kubernetes", new(map.Remove("labels")))
+            : bag;
+
     /// <summary>
     /// Settings that reach pods whether they still have the TLS setup of <paramref name="before"/> or already have the
     /// declared setup. Settings with a CA also reach servers without TLS.

@@ -121,7 +121,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         failures?.AddRange(malformed);
         // The digests of the workloads may be unknown, because their only purpose is to trigger an update when they
         // change. Without the declared maxmemory, a preview only leaves out one check.
-        var hasUnknown = bag.Any(
+        var hasUnknown = KubernetesSettings.WithoutLabels(bag).Any(
             input => input.Key is not ("workloads" or "maxMemory") && PropertyValues.HasUnknown(input.Value));
         if (malformed.Count > 0 || hasUnknown)
             return null;

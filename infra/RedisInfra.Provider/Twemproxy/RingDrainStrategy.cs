@@ -29,11 +29,10 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
 
     /// <summary>
     /// An update needs an answer from every shard. More memory or a consent code may be what a shard needs to start, so
-    /// they don't cause an update.
+    /// they don't cause an update. Neither do labels, which a pipeline may change in every run.
     /// </summary>
-    public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
-        BaselineOf(request).RemoveRange(s_settingsOfMoves), request.NewInputs.RemoveRange(s_settingsOfMoves),
-        Schema.Identity);
+    public override DiffResponse Diff(DiffRequest request) =>
+        PropertyValues.Difference(ComparedIn(BaselineOf(request)), ComparedIn(request.NewInputs), Schema.Identity);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
@@ -74,6 +73,9 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             await _work.RefuseBeforeNewShardsAsync(change, session, view, cancellationToken);
         }
     }
+
+    private static PropertyBag ComparedIn(PropertyBag inputs) =>
+        KubernetesSettings.WithoutLabels(inputs).RemoveRange(s_settingsOfMoves);
 
     /// <summary>
     /// Gives each change of the declared ring a new id. The id doesn't depend on the keys or on the progress of the

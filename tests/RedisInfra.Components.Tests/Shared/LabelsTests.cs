@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Pulumi.Experimental;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
@@ -51,6 +52,26 @@ public sealed class LabelsTests
     public Task Labels_ReservedOrMalformed_AreRefusedTogether() => new FakeStack("standalone").RefusesAsync(
         "labels: { app.kubernetes.io/instance: a, redisinfra.io/seed: b, team: 'c d' }",
         "\"app.kubernetes.io/instance\" itself", "\"redisinfra.io/seed\" itself", "\"c d\" isn't valid");
+
+    [Theory, InlineData("cache-preflight"), InlineData("cache-topology")]
+    public async Task Preview_LabelsAreUnknown_SaysTheSameAsWithoutLabels(string resource)
+    {
+        var (urn, inputs, _) = (await FakeStack.DeployAsync("cluster")).State[resource];
+        Assert.True(inputs["kubernetes"].TryGetMap(out var target));
+
+        var usual = await PreviewAsync(new(target));
+        var withLabels = await PreviewAsync(new(target.SetItem("labels", PropertyValue.Computed)));
+
+        Assert.Equal(usual, withLabels);
+
+        async Task<string> PreviewAsync(PropertyValue kubernetes)
+        {
+            var engine = new FakeEngine();
+            await new FakeStack("cluster").Cluster.Provider(engine).Create(
+                new(urn, inputs.SetItem("kubernetes", kubernetes), TimeSpan.Zero, preview: true), default);
+            return string.Join('\n', engine.Lines.Select(line => line.Message));
+        }
+    }
 
     private static IEnumerable<JsonObject> MapsIn(JsonNode? node) => node switch
     {

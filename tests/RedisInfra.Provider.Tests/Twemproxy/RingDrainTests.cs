@@ -133,10 +133,13 @@ public sealed class RingDrainTests
 
     /// <summary>An update would need an answer from the shard that only these settings let start.</summary>
     [Fact]
-    public async Task Diff_OnlyMemoryAndConsentChange_IsNoUpdate()
+    public async Task Diff_OnlyMemoryConsentAndLabelsChange_IsNoUpdate()
     {
         var old = Ring().SetItem("maxMemory", new(1e6));
         var declared = Ring().SetItem("maxMemory", new(2e6)).SetItem("allowDataLoss", new("always"));
+        Assert.True(old["kubernetes"].TryGetMap(out var target));
+        var labels = PropertyValues.Map(("commit", new PropertyValue("abc")));
+        declared = declared.SetItem("kubernetes", new(target.Add("labels", labels)));
 
         var diff = await _provider.Diff(
             new DiffRequest(s_urn, "prod/cache/alpha", old, declared, [], old), CancellationToken.None);
