@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Pulumi.Experimental;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
 
@@ -33,12 +33,18 @@ internal static class CertificateCopy
                 copy.Add(name, value);
         }
 
-        copy.Add(Declared, TextOf(spec));
-        return JsonSerializer.Serialize(copy);
+        return Document.Write(new StoredCertificate(TextOf(spec), copy));
     }
 
-    public static PropertyBag Read(string copy) => JsonSerializer.Deserialize<Dictionary<string, string>>(copy)!
-        .ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value));
+    /// <exception cref="Redis.Diagnostics.DiagnosticException">The copy is unreadable.</exception>
+    public static PropertyBag Read(string copy, KubernetesSettings settings)
+    {
+        var stored = Document.Read<StoredCertificate>(copy).OrRefuse(
+            settings.AddressOf("Secret", GeneratedValues.Role).DisplayName, "The copy of the certificate",
+            "restore this Secret from a backup, or see docs/how-to/lost-state.md#where-the-passwords-come-from")!;
+        return stored.Outputs.ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value))
+            .SetItem(Declared, new(stored.Declared));
+    }
 
     /// <summary>
     /// Whether the outputs were read from a stored copy, and its certificate has the declared names and lifetime.
@@ -48,4 +54,6 @@ internal static class CertificateCopy
 
     private static string TextOf(GeneratedCertificateSpec spec) =>
         string.Join(' ', [spec.ValidityDays, .. spec.Names.Cast<object>()]);
+
+    private sealed record StoredCertificate(string Declared, IReadOnlyDictionary<string, string> Outputs) : IDocument;
 }

@@ -100,7 +100,7 @@ internal sealed class GeneratedCertificateResource(
         Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
         if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
-            change = change with { OldOutputs = CertificateCopy.Read(copy) };
+            change = change with { OldOutputs = CertificateCopy.Read(copy, change.Inputs.Kubernetes) };
         await PreviewAsync(change, cancellationToken);
         var inputs = change.Inputs;
         var old = change.OldOutputs;

@@ -97,6 +97,19 @@ public sealed class GeneratedValuesTests
         Assert.Same(other, Assert.Single(_cluster.Objects).Value);
     }
 
+    [Fact]
+    public async Task Create_CopyOfTheCertificateIsNewer_IsRefused()
+    {
+        var inputs = Inputs(Certificate);
+        await CreateAsync(Certificate, inputs);
+        _cluster.Objects["Secret prod/cache-generated"]["data"]!["certificate"] =
+            Convert.ToBase64String("""{"format":2}"""u8);
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Certificate, inputs));
+
+        Assert.StartsWith("RI5010 Secret prod/cache-generated: ", refused.Message);
+    }
+
     private static Urn UrnOf(string type) => new($"urn:pulumi:dev::shop::redisinfra:index:{type}::cache");
 
     private static Bag Inputs(string type, string key = "auth") => type == Password
