@@ -101,15 +101,21 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
             cancellationToken));
     }
 
-    /// <summary>Null also for an unreadable or edited Secret, which is rebuilt from what the folders say.</summary>
+    /// <summary>Null also for a damaged or edited Secret, which is rebuilt from what the folders say.</summary>
+    /// <exception cref="DiagnosticException">The assignment has a newer format.</exception>
     private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
     {
         var secret = await client.GetAsync(SecretOf(inputs)!, cancellationToken);
+        var found = Document.Read<FolderAssignment>(secret.SecretText(PodLayout.Assignment));
+        if (found.IsNewer)
+        {
+            return found.OrRefuse(
+                SecretOf(inputs)!.DisplayName, "The assignment of the data folders", "use the latest release");
+        }
+
         if (secret is not null && WrittenContent.IsEdited(secret))
             return null;
-
-        var found = Document.Read<FolderAssignment>(secret.SecretText(PodLayout.Assignment)).Value;
-        return found?.Owner.Namespace == Namespace ? found : null;
+        return found.Value?.Owner.Namespace == Namespace ? found.Value : null;
     }
 
     private string NewInstallation()

@@ -107,6 +107,24 @@ public sealed class FolderReviewTests
         Assert.DoesNotContain(_cluster.Objects.Values, value => value.Kind() == "Secret");
     }
 
+    [Fact]
+    public async Task Plan_UnreadableAssignment_IsRebuiltUnlessItIsNewer()
+    {
+        Keep("cache-0", "first");
+        await UpAsync("cache-0");
+
+        Store("{"u8);
+        Assert.Equal("first", (await UpAsync("cache-0")).Assignment.Installation);
+
+        Store("""{"format":2}"""u8);
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync("cache-0"));
+        Assert.StartsWith("RI5010 Secret prod/cache-folders: ", refusal.Message);
+
+        void Store(ReadOnlySpan<byte> text) =>
+            _cluster.Objects["Secret prod/cache-folders"]["data"]![PodLayout.Assignment] =
+                Convert.ToBase64String(text);
+    }
+
     private void Keep(string member, string installation)
     {
         _cluster.Add("PersistentVolumeClaim", $"data-{member}")["spec"]!["volumeName"] = "volume";
