@@ -33,14 +33,14 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     protected override Task PreviewAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
             s_previewTimeout,
-            cancellationToken => change.Inputs.RunAsync(
-                environment, log, change.Urn, (run, deadline) => PreviewAsync(change.Urn, run, deadline),
+            cancellationToken => change.Inputs.ApplyAsync(
+                environment, log, change, (run, deadline) => PreviewAsync(change.Urn, run, deadline),
                 cancellationToken),
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
-        change.Inputs.RunAsync(
-            environment, log, change.Urn,
+        change.Inputs.ApplyAsync(
+            environment, log, change,
             async (run, cancellationToken) =>
             {
                 if (await run.RecoverAsync(cancellationToken) is { } summary)

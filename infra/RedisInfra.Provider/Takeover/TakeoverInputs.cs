@@ -50,6 +50,27 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     }
 
     /// <summary>
+    /// Does a part of the takeover in a preview or an update. The inputs also describe the target, so a repair such as
+    /// more memory gets here, too. An unreadable record only blocks a step that is new, or has another source or mode.
+    /// </summary>
+    public async Task ApplyAsync(
+        ProviderEnvironment environment, EngineLog log, Change<TakeoverInputs> change,
+        Func<TakeoverRun, CancellationToken, Task> act, CancellationToken cancellationToken)
+    {
+        var isSameTakeover = change.OldInputs?.Request is { } old
+            && old.Source == Request.Source
+            && old.Rehearse == Request.Rehearse;
+        try
+        {
+            await RunAsync(environment, log, change.Urn, act, cancellationToken);
+        }
+        catch (DiagnosticException failure) when (isSameTakeover && failure.Has(SharedErrors.RecordUnusable))
+        {
+            await log.UncheckedAsync(change.Urn, "the takeover", FailureReason.From(failure));
+        }
+    }
+
+    /// <summary>
     /// Both the DataImportCheck and the DataImport need an update until the switch is done, so each update repeats a
     /// rehearsal.
     /// </summary>

@@ -15,8 +15,8 @@ internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLo
         inputs.IsUnfinishedAsync(environment, log, request.Urn, cancellationToken);
 
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
-        change.Inputs.RunAsync(
-            environment, log, change.Urn,
+        change.Inputs.ApplyAsync(
+            environment, log, change,
             async (run, cancellationToken) =>
             {
                 if (await run.RunAsync(cancellationToken) is { } summary)

@@ -4,6 +4,7 @@ using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components.Tests.Takeover;
 
@@ -40,6 +41,40 @@ public sealed class TakeoverTests
             var args = new RedisTakeoverArgs { Service = "old" };
             change(args);
             Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Takeover = args }))), name);
+        }
+    }
+
+    [Theory]
+    [InlineData("cache-takeover-check", true)]
+    [InlineData("cache-takeover-check", false)]
+    [InlineData("cache-takeover", false)]
+    public async Task Update_RecordIsUnreadable_OnlyBlocksAChangeOfTheTakeover(string step, bool isPreview)
+    {
+        var cluster = new FakeKubernetes();
+        cluster.Add("Secret", "cache-takeover");
+        var engine = new FakeEngine();
+
+        await UpdateFromAsync(new() { Service = "old" });
+
+        Assert.Single(engine.Unchecked).Says("RI5010 ");
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateFromAsync(new() { Service = "other" }));
+        await Assert.ThrowsAsync<DiagnosticException>(
+            () => UpdateFromAsync(new() { Service = "old", Rehearse = true }));
+
+        async Task UpdateFromAsync(RedisTakeoverArgs before)
+        {
+            var (urn, old, _) = await DeclareAsync(before, "1Gi");
+            var (_, inputs, _) = await DeclareAsync(new() { Service = "old" }, "2Gi");
+            await cluster.Provider(engine).Update(
+                new(urn, "id", old, inputs, TimeSpan.Zero, [], isPreview, old), default);
+        }
+
+        async Task<ResourceState> DeclareAsync(RedisTakeoverArgs source, string memory)
+        {
+            var run = await ServerRun.OfAsync(
+                new() { Namespace = "prod", Takeover = source, Resources = new() { Memory = memory } });
+            var request = run.Mocks.Requests.Single(found => found.Name == step);
+            return new(ProviderMocks.UrnOf(request), ProviderMocks.ToBag(request.Inputs), []);
         }
     }
 
