@@ -71,7 +71,7 @@ public sealed class RedisCluster : RedisComponent
     {
         var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
         var spec = RedisClusterSpec.From(args.Name ?? name, args);
-        var warnings = RedisClusterValidation.Warn(spec);
+        var warnings = RedisClusterValidation.Warn(name, spec);
         RedisClusterValidation.WarnOfAttacks(args, warnings);
         ServerRules.WarnOfStorage("", args, warnings);
         this.Warn(warnings);

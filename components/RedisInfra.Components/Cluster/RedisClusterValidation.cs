@@ -32,9 +32,9 @@ internal static class RedisClusterValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(RedisClusterSpec spec)
+    public static Violations Warn(string resourceName, RedisClusterSpec spec)
     {
-        var violations = new Violations(Where(spec.Name));
+        var violations = new Violations(Where(resourceName));
         if (spec is { Storage: DataStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
         {
             violations.Add(

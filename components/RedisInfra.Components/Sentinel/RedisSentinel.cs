@@ -101,7 +101,7 @@ public sealed class RedisSentinel : RedisComponent
     {
         var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
         var spec = RedisSentinelSpec.From(args.Name ?? name, args);
-        var warnings = RedisSentinelValidation.Warn(spec);
+        var warnings = RedisSentinelValidation.Warn(name, spec);
         SentinelSecurity.WarnOfAttacks(args, warnings);
         // A pool warns once for all of its shards.
         if (args.Pool is null)

@@ -52,9 +52,9 @@ internal static class RedisSentinelValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(RedisSentinelSpec spec)
+    public static Violations Warn(string resourceName, RedisSentinelSpec spec)
     {
-        var violations = new Violations(Where(spec.Name));
+        var violations = new Violations(Where(resourceName));
         if (spec.MinReplicasToWrite == spec.Members - 1 && spec.MinReplicasToWrite > 0)
         {
             violations.Add(

@@ -56,7 +56,7 @@ public sealed class RedisStandalone : RedisComponent
     {
         var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         var spec = RedisStandaloneSpec.From(args.Name ?? name, args);
-        var warnings = RedisStandaloneValidation.Warn(spec);
+        var warnings = RedisStandaloneValidation.Warn(name, spec);
         SecurityWarnings.Check(args, warnings);
         ServerRules.WarnOfStorage("", args, warnings);
         this.Warn(warnings);

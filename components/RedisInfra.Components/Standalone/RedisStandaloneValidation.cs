@@ -41,9 +41,9 @@ internal static class RedisStandaloneValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(RedisStandaloneSpec spec)
+    public static Violations Warn(string resourceName, RedisStandaloneSpec spec)
     {
-        var violations = new Violations(Where(spec.Name));
+        var violations = new Violations(Where(resourceName));
         if (spec.Storage is DataStorage.Ephemeral && !spec.Persistence.IsNone)
         {
             violations.Add(

@@ -84,7 +84,7 @@ public sealed class TwemproxyPool : RedisComponent
     {
         var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
         var spec = TwemproxySpec.From(args.Name ?? name, args);
-        this.Warn(TwemproxyValidation.Warn(spec.Name, args));
+        this.Warn(TwemproxyValidation.Warn(name, args));
         return new TwemproxyScope(this, args, spec, target);
     }
 

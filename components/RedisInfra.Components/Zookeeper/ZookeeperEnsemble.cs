@@ -81,7 +81,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     {
         var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
         var spec = ZookeeperSpec.From(args.Name ?? name, args);
-        var warnings = ZookeeperValidation.Warn(spec);
+        var warnings = ZookeeperValidation.Warn(name, spec);
         ZookeeperValidation.WarnOfAttacks(args, warnings);
         this.Warn(warnings);
         return new ZookeeperScope(this, args, spec, target);

@@ -81,9 +81,9 @@ internal static class ZookeeperValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(ZookeeperSpec spec)
+    public static Violations Warn(string resourceName, ZookeeperSpec spec)
     {
-        var violations = new Violations(Where(spec.Name));
+        var violations = new Violations(Where(resourceName));
         if (spec.Storage is DataStorage.Ephemeral || spec.LogStorage is DataStorage.Ephemeral)
         {
             violations.Add(

@@ -107,7 +107,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
 
     private static string NextStep(FinishWork work) => work.Usage.Entry is { } entry
         ? $"Commit {entry.Settings.Path}, and run `redisinfra up`, which restarts nothing."
-        : "Remove Takeover from your program, keep Aliases, and run `redisinfra up`. If the program reads its password "
-            + "from a Secret of the old servers, give it the same password from its configuration before you remove "
-            + "that Secret.";
+        : "Remove Takeover from your program, keep ServiceAliases, and run `redisinfra up`. If the program reads its "
+            + "password from a Secret of the old servers, give it the same password from its configuration before you "
+            + "remove that Secret.";
 }

@@ -80,7 +80,7 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_WhatIsLikelyNotMeant_SaysSo() => Snapshots.CheckText(
         "sentinel-warnings",
-        string.Join('\n', RedisSentinelValidation.Warn(RedisSentinelSpec.From("cache", new RedisSentinelArgs
+        string.Join('\n', RedisSentinelValidation.Warn("cache", RedisSentinelSpec.From("cache", new RedisSentinelArgs
         {
             Replicas = 1,
             MinReplicasToWrite = 1,
