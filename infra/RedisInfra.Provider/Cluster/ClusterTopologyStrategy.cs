@@ -114,7 +114,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect(inputs?.Spec.Desired);
+        PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect();
 
     /// <summary>A new deployment has no data that could move.</summary>
     protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>

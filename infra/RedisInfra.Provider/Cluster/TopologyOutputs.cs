@@ -1,8 +1,6 @@
 using Pulumi.Experimental;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -10,21 +8,11 @@ namespace RedisInfra.Provider.Cluster;
 internal static class TopologyOutputs
 {
     /// <summary>All outputs, with the values that every successful create or update gives them.</summary>
-    public static IEnumerable<(string Name, PropertyValue Value)> Expect(DesiredCluster? desired)
+    public static IEnumerable<(string Name, PropertyValue Value)> Expect()
     {
         yield return ("state", new PropertyValue("ok"));
-        yield return ("slotsAssigned", new PropertyValue(SlotRange.SlotCount));
         yield return ("nodes", PropertyValue.Computed);
         yield return ("adopted", PropertyValue.Computed);
-        if (desired is null)
-        {
-            yield return ("masters", PropertyValue.Computed);
-            yield return ("replicas", PropertyValue.Computed);
-            yield break;
-        }
-
-        yield return ("masters", new PropertyValue(desired.Shards.Length));
-        yield return ("replicas", new PropertyValue(desired.Members.Count() - desired.Shards.Length));
     }
 
     /// <summary>Adds the outputs that describe the observed cluster.</summary>
@@ -32,9 +20,6 @@ internal static class TopologyOutputs
         Dictionary<string, PropertyValue> outputs, ObservedCluster observed, string state, bool adopted)
     {
         outputs["state"] = new PropertyValue(state);
-        outputs["slotsAssigned"] = new PropertyValue(observed.ClaimedSlots.Count);
-        outputs["masters"] = new PropertyValue(observed.Live.Count(view => !view.Self.Slots.IsEmpty));
-        outputs["replicas"] = new PropertyValue(observed.Live.Count(view => view.Self.IsReplica));
         outputs["nodes"] = PropertyValues.List(observed.Live.Select(NodeOf));
         outputs["adopted"] = new PropertyValue(adopted);
     }

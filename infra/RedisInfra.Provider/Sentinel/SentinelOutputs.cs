@@ -8,11 +8,10 @@ namespace RedisInfra.Provider.Sentinel;
 internal static class SentinelOutputs
 {
     /// <summary>All outputs, with the values that every successful create or update gives them.</summary>
-    public static IEnumerable<(string Name, PropertyValue Value)> Expect(DeclaredSet? set)
+    public static IEnumerable<(string Name, PropertyValue Value)> Expect()
     {
         yield return ("state", new PropertyValue("ok"));
         yield return ("master", PropertyValue.Computed);
-        yield return ("replicas", set is null ? PropertyValue.Computed : new PropertyValue(set.Members.Length - 1));
     }
 
     /// <summary>Adds the outputs that describe the observed set.</summary>
@@ -21,7 +20,5 @@ internal static class SentinelOutputs
     {
         outputs["state"] = new PropertyValue(state);
         outputs["master"] = new PropertyValue(observed.Master is { } master ? set.NameOf(master.Endpoint) : "");
-        outputs["replicas"] = new PropertyValue(observed.Master is null ? 0
-            : observed.Answering.Count(server => server.IsReplicaOf(observed.Master)));
     }
 }

@@ -53,7 +53,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     }
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect(inputs?.Spec);
+        PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect();
 
     /// <summary>A new deployment has no data that could move.</summary>
     protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>

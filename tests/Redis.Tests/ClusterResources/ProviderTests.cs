@@ -50,8 +50,7 @@ public sealed class ProviderTests : IAsyncLifetime
         Assert.Contains("masters and 3 replicas found; all agree", _engine.Kept[2]);
         Assert.True(preview.Outputs!["nodes"].IsComputed);
         Assert.Equal("cache", created.Id);
-        Assert.Equal((16384, 3, 3), (Number(created.Outputs!, "slotsAssigned"), Number(created.Outputs!, "masters"),
-            Number(created.Outputs!, "replicas")));
+        Assert.Equal((3, 3), (CountOf(created.Outputs!, "master"), CountOf(created.Outputs!, "replica")));
         Assert.Equal(new PropertyValue("ok"), created.Outputs!["state"]);
         Assert.Equal(new PropertyValue(false), created.Outputs["adopted"]);
         Assert.Equal(new PropertyValue(false), updated.Outputs!["adopted"]);
@@ -74,7 +73,7 @@ public sealed class ProviderTests : IAsyncLifetime
         var updated = await UpdateAsync(created, Inputs());
 
         Assert.StartsWith("cache-1-1 is empty and joins as a replica of cache-1-0", _engine.Kept[1]);
-        Assert.Equal(3, Number(updated.Outputs!, "replicas"));
+        Assert.Equal(3, CountOf(updated.Outputs!, "replica"));
         Assert.False(await DiffersAsync(created));
     }
 
@@ -151,8 +150,11 @@ public sealed class ProviderTests : IAsyncLifetime
     private static ImmutableDictionary<string, PropertyValue> Outputs(CreateResponse created) =>
         created.Outputs!.ToImmutableDictionary();
 
-    private static double Number(IDictionary<string, PropertyValue> bag, string name) =>
-        bag[name].TryGetNumber(out var number) ? number : double.NaN;
+    private static int CountOf(IDictionary<string, PropertyValue> outputs, string role)
+    {
+        Assert.True(outputs["nodes"].TryGetArray(out var nodes));
+        return nodes.Count(node => node.TryGetMap(out var map) && map["role"].Equals(new PropertyValue(role)));
+    }
 
     private sealed class Lines : IEngine
     {

@@ -85,7 +85,7 @@ public sealed class ClusterTopologyTests
             line.Message);
         Assert.Equal("prod/cache", created.Id);
         Assert.True(created.Outputs!["nodes"].IsComputed && created.Outputs["adopted"].IsComputed);
-        Assert.Equal(new PropertyValue(16384), created.Outputs["slotsAssigned"]);
+        Assert.Equal(new PropertyValue("ok"), created.Outputs["state"]);
         Assert.True(created.Outputs["password"].IsSecret);
     }
 
@@ -97,7 +97,7 @@ public sealed class ClusterTopologyTests
         var created = await _provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
 
         Assert.Empty(_engine.Lines);
-        Assert.True(created.Outputs!["masters"].IsComputed);
+        Assert.True(created.Outputs!["nodes"].IsComputed);
     }
 
     [Fact]
