@@ -99,9 +99,13 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
         if (stored.Flaw is not { } flaw)
             return stored.Value;
 
-        // The parts may be the last copy of some keys, so they stay until the flush expires or is forgotten.
+        // The parts may be the last copy of some keys, so they only give way to a flush that can be undone.
         var notedAt = _files.List(KeptFolder).First(file => file.Name == Record).Modified;
-        return new(notedAt, Databases: [], new("", 0, "", 0)) { WhyNotKept = $"{KeptFolder}/{Record} {flaw}" };
+        return new(notedAt, Databases: [], new("", 0, "", 0))
+        {
+            Parts = [.. _files.ListFileNames(KeptFolder).Except([Record])],
+            WhyNotKept = $"{KeptFolder}/{Record} {flaw}",
+        };
     }
 
     /// <summary>Whether the kept parts have all bytes up to their flush.</summary>

@@ -143,10 +143,10 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         {
             Forget();
         }
-        else if (flush.IsKept() && FindReasonToGiveUp(flush, info) is { } why)
+        else if (flush.Parts.Count > 0 && FindReasonToGiveUp(flush, info) is { } why)
         {
             _links.DeleteKept();
-            Flush = flush with { WhyNotKept = why };
+            Flush = flush with { Parts = [], WhyNotKept = why };
         }
     }
 

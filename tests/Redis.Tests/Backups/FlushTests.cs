@@ -188,18 +188,26 @@ public sealed class FlushTests : BackupTest
         Assert.False(Directory.Exists(KeptFolder(pod)));
     }
 
-    [Fact]
-    public async Task Files_WouldFillTheVolume_AreGivenUpAfterTheRewrite()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Files_WouldFillTheVolume_AreGivenUpAfterTheRewrite(bool isRecordTorn)
     {
         await using var pod = new LocalPod { Environment = { [PodLayout.DataLimit] = $"{8 << 20}" } };
         await pod.StartAsync(new(), Token);
         await UntilFollowedAsync(pod);
         await SendAsync(pod, $"SET a {new string('x', 7 << 20)}|FLUSHALL");
         Assert.True((await UntilNotedAsync(pod, flush => flush is not null))!.IsKept());
+        if (isRecordTorn)
+        {
+            await pod.StopAsync(Token);
+            await File.WriteAllTextAsync($"{KeptFolder(pod)}/flush.json", "{", Token);
+            await pod.StartAsync(new(), Token);
+        }
 
         await RewriteAsync(pod);
 
-        var flush = await UntilNotedAsync(pod, flush => !flush!.IsKept());
+        var flush = await UntilNotedAsync(pod, flush => flush is { Parts: [] });
         Assert.Equal("the volume needed the room", flush!.WhyNotKept);
         Assert.False(Directory.Exists(KeptFolder(pod)));
     }
