@@ -83,8 +83,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Request.Tls)
             yield return "Declare TLS with a certificate that the clients trust: docs/how-to/tls.md.";
         if (Request is { Tls: true, TlsSecret: null })
-            yield return "Unless the system trusts the old CA, name a Secret with its ca.crt as "
-                + "takeover.tlsSecretName.";
+            yield return "Unless the system trusts the old CA, set takeover.tlsSecretName to a Secret with its ca.crt.";
         if (Survey.NeededModules.ToList() is [_, ..] modules)
             yield return $"Declare these modules: {string.Join(", ", modules)}.";
         if (Survey.OtherTypes.ToList() is [_, ..] types)

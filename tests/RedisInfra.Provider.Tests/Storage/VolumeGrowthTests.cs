@@ -6,7 +6,6 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Storage;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
