@@ -23,7 +23,7 @@ public static class CronJobs
         // The CronJob only notices the success of a Job a moment later.
         var lastSuccess = ownJobs.Select(job => job.Status?.CompletionTime)
             .Append(cronJob.Status?.LastSuccessfulTime).Append(FirstBackupOf(cronJob)).Max();
-        var failed = ownJobs.Where(HasFailed).MaxBy(job => job.Status?.StartTime);
+        var failed = ownJobs.Where(job => HasFailed(job, pods)).MaxBy(job => job.Status?.StartTime);
         var lastFailure = failed?.Status?.StartTime;
 
         // A Job starts later than scheduled if the Job before it was still running.
@@ -61,6 +61,11 @@ public static class CronJobs
     private static LogLine? TerminationMessageOf(V1Pod? pod) =>
         Document.Read<LogLine>(EndOfAgent(pod)?.Message).Value;
 
-    private static bool HasFailed(V1Job job) =>
-        job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;
+    private static bool HasFailed(V1Job job, IEnumerable<V1Pod> pods)
+    {
+        // A command reports the failure of its pod a moment before the Job notices it.
+        var failedPods = pods.Count(pod => pod.HasOwner(job.Uid()) && EndOfAgent(pod) is { ExitCode: not 0 });
+        var hasNoRetryLeft = failedPods > job.Spec?.BackoffLimit;
+        return hasNoRetryLeft || job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;
+    }
 }

@@ -37,6 +37,28 @@ public sealed class CronJobsTests
         Assert.Equal(expected, CronJobs.HistoryOf(cronJob, [job], [pod]).Judge(now, isTest: true)?.Cause);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void History_TheJobHasNotNoticedItsFailedPodYet_HasAFailureUnlessItRetries(int retries, bool hasFailed)
+    {
+        var cronJob = new V1CronJob { Metadata = new() { Name = "test", Uid = "cron" } };
+        var job = new V1Job
+        {
+            Metadata = new() { Uid = "job", OwnerReferences = [new() { Uid = "cron" }] },
+            Spec = new() { BackoffLimit = retries },
+            Status = new() { StartTime = DateTime.UnixEpoch },
+        };
+        var state = new V1ContainerState { Terminated = new() { ExitCode = 1 } };
+        var pod = new V1Pod
+        {
+            Metadata = new() { OwnerReferences = [new() { Uid = "job" }] },
+            Status = new() { ContainerStatuses = [new() { Name = "agent", State = state }] },
+        };
+
+        Assert.Equal(hasFailed, CronJobs.HistoryOf(cronJob, [job], [pod]).LastFailure is not null);
+    }
+
     [Fact]
     public void History_UpHasTakenABackupBeforeTheCronJobExisted_CountsIt()
     {
