@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
@@ -44,6 +45,10 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         return status with { Target = await Target.ResolveAsync(location, cancellationToken) };
     }
 
+    /// <summary>The rules that write advice only know one deployment, so their commands have its bare name.</summary>
+    internal static string QualifyCommands(string advice, string qualifier, string name) => Regex.Replace(
+        advice, $@"redisinfra (backup |takeover )?[a-z]+ (?={Regex.Escape(name)}\b)", command => command + qualifier);
+
     /// <summary>Deployments with the same name also have pods with the same names, and equal findings.</summary>
     private DeploymentStatus WithQualifier(string qualifier)
     {
@@ -59,7 +64,11 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         Diagnostic Qualify(Diagnostic message)
         {
             var namesAPart = message.Where.Length > 0 && message.Where != Name;
-            return message with { Where = namesAPart ? $"{name}: {message.Where}" : name };
+            return message with
+            {
+                Where = namesAPart ? $"{name}: {message.Where}" : name,
+                Remedy = QualifyCommands(message.Remedy, qualifier, Name),
+            };
         }
     }
 
