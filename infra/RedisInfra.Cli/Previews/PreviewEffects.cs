@@ -84,9 +84,9 @@ internal static class PreviewEffects
                 _ => $"{Amounts.Count(pods, "pod")} restart",
             };
 
-            // Names with a slash are annotations, which only have the digests of other changes.
+            // Names with a slash are mostly our annotations, which only have the digests of other changes.
             var reasons = workloads.SelectMany(TemplateChanges).Where(name => !name.Contains('/'))
-                .Distinct().Take(MaxRestartReasons).DefaultIfEmpty("annotations");
+                .Distinct().Take(MaxRestartReasons).DefaultIfEmpty("labels or annotations");
             string[] parts = [$"{restart}, because of {string.Join(", ", reasons)}", .. orders[workloads.Key]];
             yield return new PreviewEffect(EffectKind.Restart, workloads.Key, string.Join("; ", parts));
         }
