@@ -10,6 +10,7 @@ namespace RedisInfra.Components;
 /// <remarks>
 /// Unit tests only need mocks that return the inputs of each resource as its outputs. Such mocks generate no passwords
 /// and certificates, so set <see cref="RedisComponentArgs.Password"/> if a test needs a password in the outputs.
+/// To inspect the workloads, set <c>IsPreview</c> to false: with such mocks, a preview leaves their inputs unknown.
 /// </remarks>
 public abstract class RedisComponent : ComponentResource
 {
