@@ -63,6 +63,8 @@ public sealed class RedisClusterArgs : RedisServerArgs
 
     internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
 
+    internal override bool CanSpreadMasters => true;
+
     private protected override bool HasReplicas => ReplicasPerShard > 0;
 
     private int DefaultShardsAtOnce => ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10);
