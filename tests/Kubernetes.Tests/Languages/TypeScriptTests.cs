@@ -10,7 +10,8 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
         var node = await NodeProject.CreateAsync(project, packages);
 
         (await node.RunAsync("npx tsc && node automation.js ./bin/index.js preview")).Succeeded().Says(" to create");
-        var up = (await node.RunAsync("node automation.js ./bin/index.js up")).Succeeded().Says("\"ok\"", "[secret]");
+        var up = (await node.RunAsync("node automation.js ./bin/index.js up")).Succeeded()
+            .Says($"orders.{project.Namespace}.svc:6379", "[secret]");
 
         var password = await project.SecretAsync("orders-auth", "password");
         Assert.Contains($"password={password}", await project.SecretAsync("shop", "redis"));
