@@ -71,13 +71,15 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         var parts = _links.ReadParts();
         var info = await server.InfoAsync("server", "memory", "persistence", "replication", "keyspace", "commandstats");
         await ReviewKeptAsync(info);
-        if (_before is not null && !await TryToNoteAsync(_before, info))
-            return info;
+        var areAllNoticed = _before is null || await TryToNoteAsync(_before, info);
 
         // Between two runs of the server, a repair may have replaced a part by another file with its name.
         var mayFollow = parts.Count > 0 && FlushRules.HasContinuousAof(info);
         if (!mayFollow || info.Text("run_id") != _before?.Text("run_id"))
             _links.Unfollow();
+        if (!areAllNoticed)
+            return info;
+
         _before = info;
         if (mayFollow)
             _links.Follow(parts);
