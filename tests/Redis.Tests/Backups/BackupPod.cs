@@ -188,6 +188,10 @@ internal sealed class BackupPod : IAsyncDisposable
 
     public Task UntilLoggedAsync(string text) => _pod.UntilLoggedAsync(text, _token);
 
+    /// <summary>A restore logs its first key, and then each percent of its keys.</summary>
+    public Task UntilCopiedAsync(int percent) =>
+        _pod.UntilAsync(() => Task.FromResult(Log.AsSpan().Count("\"copy\"") > percent), _token);
+
     public ValueTask<Stream> ConnectAsync() => _pod.ConnectAsync(PodLayout.CallPort, _token);
 
     public void Kill()

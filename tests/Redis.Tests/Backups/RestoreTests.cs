@@ -190,14 +190,14 @@ public sealed class RestoreTests : BackupTest
         foreach (var share in new[] { 1, 2, 3 })
         {
             await pod.StartAsync(RestoreCommand);
-            await pod.UntilLoggedAsync($"keys: {share}");
+            await pod.UntilCopiedAsync(percent: share);
         }
 
         pod.Kill();
         foreach (var servers in new[] { old, desired })
             await servers.SendAsync(0, "SET key:0 newer");
         var agent = await pod.StartAsync(RestoreCommand);
-        await pod.UntilLoggedAsync("keys: 2");
+        await pod.UntilCopiedAsync(percent: 2);
         var heir = (await Task.WhenAll(Enumerable.Range(3, 3).Select(desired.InfoAsync))).ToList()
             .FindIndex(info => info.Number("master_port") == desired[0].Port) + 3;
         desired[0].Kill();
@@ -227,7 +227,7 @@ public sealed class RestoreTests : BackupTest
         pod.RestoreInto(servers);
 
         var agent = await pod.StartAsync(RestoreCommand);
-        await pod.UntilLoggedAsync("keys: 1");
+        await pod.UntilCopiedAsync(percent: 1);
         await servers.SendAsync(0, "CONFIG SET maxmemory 8mb maxmemory-policy allkeys-random");
         await agent.WaitForExitAsync(Token);
 
