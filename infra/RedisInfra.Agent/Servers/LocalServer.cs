@@ -20,9 +20,10 @@ internal sealed class LocalServer(ServerFiles files)
     private static readonly TimeSpan s_asideTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Pod _pod = files.Pod;
-    private readonly SemaphoreSlim _connectLock = new(1, 1);
+    private readonly Lock _connectLock = new();
     private readonly Silence _silence = new(files.Pod.Time);
     private IRedisConnection? _connection;
+    private Task<IRedisConnection>? _connecting;
 
     private UnixDomainSocketEndPoint Socket => new(_pod.PathOf(PodLayout.Socket));
 
@@ -253,30 +254,34 @@ internal sealed class LocalServer(ServerFiles files)
     private bool? HasOpenFile(string extension) =>
         files.State.Process is { } process ? _pod.Processes.HasOpenFile(process, extension) : null;
 
-    private async Task<IRedisConnection> ConnectAsync()
+    /// <summary>Callers share an attempt. In a queue, their timeouts would add up while the server hangs.</summary>
+    private Task<IRedisConnection> ConnectAsync()
     {
-        await _connectLock.WaitAsync();
+        lock (_connectLock)
+        {
+            if (_connecting is { IsCompleted: false })
+                return _connecting;
+            if (_connection is { IsOpen: true })
+                return Task.FromResult(_connection);
+            _connecting = ReconnectAsync();
+            return _connecting;
+        }
+    }
+
+    private async Task<IRedisConnection> ReconnectAsync()
+    {
         try
         {
-            if (_connection is { IsOpen: true })
-                return _connection;
-            try
-            {
-                _connection = await OpenAsync(AgentLogin);
-            }
-            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS")
-            {
-                await RestoreUserAsync();
-                _connection = await OpenAsync(AgentLogin);
-            }
-
-            await _connection.ExecuteManyAsync([RespCommand.Create("CLIENT", "NO-EVICT", "on")]);
-            return _connection;
+            _connection = await OpenAsync(AgentLogin);
         }
-        finally
+        catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS")
         {
-            _connectLock.Release();
+            await RestoreUserAsync();
+            _connection = await OpenAsync(AgentLogin);
         }
+
+        await _connection.ExecuteManyAsync([RespCommand.Create("CLIENT", "NO-EVICT", "on")]);
+        return _connection;
     }
 
     /// <summary>
