@@ -1,6 +1,6 @@
 # A master, replicas and Sentinels without persistence, with internal load balancers for writes, reads and Sentinels.
 # The original had 2 Sentinels and a quorum of 2, and annotations for another controller, which published it. The data
-# is a cache: it is lost when all pods are gone at once. See docs/reference/sentinel.md.
+# is a cache: it is lost when all pods are gone at once. See docs/reference/topologies.md#sentinel.
 #
 # It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
 #   ./redisinfra up --cwd examples/stacks --stack sentinel-in-memory --yes

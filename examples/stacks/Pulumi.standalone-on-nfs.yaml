@@ -1,5 +1,5 @@
 # One Redis on a static NFS volume, behind a node port that sends a client's address to the same pod for three hours.
-# After a crash it restarts with its data; previews say what a crash may lose. See docs/reference/standalone.md.
+# After a crash it restarts with its data; previews say what a crash may lose. See docs/reference/topologies.md.
 #
 # It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
 #   ./redisinfra up --cwd examples/stacks --stack standalone-on-nfs --yes

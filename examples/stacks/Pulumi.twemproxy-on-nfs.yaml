@@ -1,5 +1,5 @@
 # Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use. A production unit
-# has 108 shards: change the one number. See docs/reference/twemproxy.md.
+# has 108 shards: change the one number. See docs/reference/topologies.md#twemproxy.
 #
 # It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
 #   ./redisinfra up --cwd examples/stacks --stack twemproxy-on-nfs --yes

@@ -1,6 +1,6 @@
 # Three ZooKeeper servers on static NFS volumes, a Service for clients and one with a node port for each server. Clients
 # keep their sessions when the leader fails, and the ensemble grows and shrinks one server at a time. See
-# docs/reference/zookeeper.md.
+# docs/reference/topologies.md#zookeeper.
 #
 # It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
 #   ./redisinfra up --cwd examples/stacks --stack zookeeper-on-nfs --yes

@@ -1,4 +1,4 @@
-// Follows an example of docs/how-to/clients.md.
+// Follows an example of docs/reference/clients.md.
 await Task.WhenAll("abc".Select(async tag =>
 {
     while (true)

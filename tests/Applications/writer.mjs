@@ -1,4 +1,4 @@
-// Follows an example of docs/how-to/clients.md. Like a server, it sends commands without waiting for earlier replies.
+// Follows an example of docs/reference/clients.md. Like a server, it sends commands without awaiting earlier replies.
 for (const tag of ["a", "b", "c"]) {
   setInterval(
     () => redis.incr(`{${tag}}:example`).then(

@@ -1,4 +1,4 @@
-# Follows an example of docs/how-to/clients.md.
+# Follows an example of docs/reference/clients.md.
 import sys
 import threading
 import time

@@ -10,7 +10,7 @@ public sealed partial class ReadmeTests
     [Fact]
     public void Outputs_OfAllComponents_AreDocumented()
     {
-        var page = File.ReadAllText(Path.Combine(Snapshots.TestFolder, "../../docs/reference/outputs.md"));
+        var page = File.ReadAllText(Path.Combine(Snapshots.TestFolder, "../../docs/reference/clients.md"));
         var listed = OutputRow().Matches(page).Select(match => match.Groups[1].Value).Distinct();
 
         var declared = typeof(RedisCluster).Assembly.GetExportedTypes().SelectMany(type => type.GetProperties())

@@ -86,7 +86,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
                     "The password is empty.",
                     $"Everybody who reaches the port can {ifEmpty}.",
                     remedy: "Limit who can connect with `Clients`, and set a password as soon as the clients can "
-                        + "log in. See docs/how-to/existing-passwords.md#change-it-later.");
+                        + "log in. See docs/how-to/secure.md#short-or-empty-passwords.");
             }
             else if (value.Length is > 0 and < MinLength && !isInUse)
             {
@@ -99,7 +99,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
     private void RefusePrevious(string text) => violations.Add(
         ArgumentErrors.Conflict, "PreviousPassword", text, "A user can't have a password and none at the same time.",
         "Leave `PreviousPassword` out. To change the password without a gap, see "
-        + "docs/how-to/existing-passwords.md#change-it-later.");
+        + "docs/how-to/secure.md#short-or-empty-passwords.");
 
     private void Check(string field, string value, bool isInUse)
     {

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Top;
 
-/// <summary>Measures the load and the keys of masters for <c>top</c>: docs/how-to/top.md.</summary>
+/// <summary>Measures the load and the keys of masters for <c>top</c>: docs/how-to/monitoring.md.</summary>
 /// <param name="Limit">The number of keys, and of hash tags, that are kept of each master.</param>
 /// <param name="LoadTime">How long the load and the hot keys are measured.</param>
 /// <param name="ScanTime">The time after which the scan of a master ends, even if keys are left.</param>

@@ -11,7 +11,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Top;
 
-/// <summary><c>redisinfra top [NAME]</c>: docs/how-to/top.md.</summary>
+/// <summary><c>redisinfra top [NAME]</c>: docs/how-to/monitoring.md.</summary>
 internal sealed class TopCommand(IAnsiConsole console)
 {
     private readonly Argument<string?> _name = new("name")

@@ -20,7 +20,7 @@ public static class ArgumentErrors
         Text: "A password is empty, or has fewer than 16 characters and isn't an output of another resource.",
         Cause: "Redis answers a million guesses a second.",
         Remedy: "Use a longer password, or leave it out to generate one. To keep a password that clients already use, "
-            + "see docs/how-to/existing-passwords.md.");
+            + "see docs/how-to/secure.md#short-or-empty-passwords.");
 
     public static readonly DiagnosticDescriptor UnsupportedSetting = new(
         "RI2015",
@@ -159,7 +159,7 @@ public static class ArgumentErrors
         Text: "A password is empty, or has fewer than 16 characters.",
         Cause: "Redis answers a million guesses a second.",
         Remedy: "Use 16 or more characters as soon as everything that uses the password can change it: see "
-            + "docs/how-to/existing-passwords.md#change-it-later.",
+            + "docs/how-to/secure.md#short-or-empty-passwords.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor NoTransactions = new(

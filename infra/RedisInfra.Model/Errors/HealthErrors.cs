@@ -87,14 +87,14 @@ public static class HealthErrors
         Text: "Somebody has added fields to an object that aren't declared.",
         Cause: "If kubectl has added them, the next `up` that updates the object removes them.",
         Remedy: "Declare them, or remove them with kubectl edit. Before you remove a mount, a volume or a subPath, "
-            + "take a backup, because the next pods won't find their files. See docs/explanation/health.md.");
+            + "take a backup, because the next pods won't find their files.");
 
     public static readonly DiagnosticDescriptor FilesMisplaced = new(
         "RI4914",
         Text: "The running server keeps its files in a different place than where its next pod will look for them.",
         Cause: "After a restart, the server only has the data that it can copy back from a replica.",
         Remedy: "Leave the pod running, and don't drain its node, until you have a backup or a copy of its data. If "
-            + "you have undone an edit of a mount, put that edit back. See docs/explanation/health.md.");
+            + "you have undone an edit of a mount, put that edit back.");
 
     public static readonly DiagnosticDescriptor SurplusServer = new(
         "RI4921",
@@ -136,7 +136,7 @@ public static class HealthErrors
         Remedy: "Bring the node back. Don't delete the Node or its pods unless you know that the machine is off. "
             + "Only then, `redisinfra failover NAME --lost` replaces masters that aren't replaced by themselves, and "
             + "`redisinfra replace-node NODE` gives up a node that is gone for good: see "
-            + "docs/how-to/troubleshooting.md.");
+            + "docs/runbooks/dead-node.md.");
 
     public static readonly DiagnosticDescriptor NodeUnreachable = new(
         "RI4931",
@@ -168,15 +168,16 @@ public static class HealthErrors
         Text: "A certificate has expired, isn't valid yet, is for other names, or is from another CA than the one "
             + "that clients get.",
         Cause: "Clients and servers that verify it refuse new TLS connections.",
-        Remedy: "Renew or replace the certificate: see docs/how-to/tls.md. Running pods load it without a restart.");
+        Remedy: "Renew or replace the certificate: see docs/how-to/secure.md#tls. Running pods load it without a "
+            + "restart.");
 
     public static readonly DiagnosticDescriptor CertificateExpires = new(
         "RI4941",
         Text: "A certificate is in the last third of its validity. A CA is reported no earlier than half a year "
             + "before it expires.",
         Cause: "",
-        Remedy: "Renew the certificate: see docs/how-to/tls.md. `redisinfra up` renews the certificates that it has "
-            + "generated.");
+        Remedy: "Renew the certificate: see docs/how-to/secure.md#renew-certificates. `redisinfra up` renews the "
+            + "certificates that it has generated.");
 
     public static readonly DiagnosticDescriptor DiskFull = new(
         "RI4942",
@@ -201,7 +202,7 @@ public static class HealthErrors
         "RI4946",
         Text: "A master refuses writes.",
         Cause: "",
-        Remedy: "Correct the cause that the server names: see docs/how-to/troubleshooting.md.");
+        Remedy: "Correct the cause that the server names: see docs/how-to/emergencies.md#commands-fail.");
 
     public static readonly DiagnosticDescriptor SaveFailed = new(
         "RI4947",
@@ -259,7 +260,7 @@ public static class HealthErrors
         Text: "The memory guard can't protect a server.",
         Cause: "The server may be killed for its memory use, or its saves may not end.",
         Remedy: "Declare more memory, together with a maxMemoryPercent that keeps maxmemory as it is: see "
-            + "docs/explanation/memory.md#what-the-guard-cant-do.");
+            + "docs/explanation/memory.md#limits-of-the-guard.");
 
     public static readonly DiagnosticDescriptor WritesLost = new(
         "RI4955",
@@ -273,7 +274,7 @@ public static class HealthErrors
         Text: "A shard of twemproxy has closed a connection whose buffers were too large.",
         Cause: "If that was the connection of a proxy, the waiting requests of all its clients have failed.",
         Remedy: "Request less data in one pipeline, or declare more memory for the pool: see "
-            + "docs/reference/twemproxy.md.");
+            + "docs/reference/topologies.md#large-pipelines.");
 
     public static readonly DiagnosticDescriptor NotServing = new(
         "RI4961",

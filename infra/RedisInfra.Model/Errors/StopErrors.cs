@@ -16,7 +16,7 @@ public static class StopErrors
         Text: "A change is declared while the deployment stops, is stopped, or starts.",
         Cause: "That change needs running servers, which check or move the data.",
         Remedy: "Revert the change for now, and make it in a separate up while the deployment runs. If an earlier up "
-            + "has begun the change, finish it before you stop the deployment. See docs/how-to/stop.md#other-changes.");
+            + "has begun the change, finish it before you stop the deployment.");
 
     public static readonly DiagnosticDescriptor Unfinished = new(
         "RI4752",
@@ -35,7 +35,8 @@ public static class StopErrors
         "RI4754",
         Text: "A server may not save all its data when the deployment stops.",
         Cause: "",
-        Remedy: "Correct the cause while the deployment runs: see docs/how-to/stop.md#when-a-stop-is-refused.");
+        Remedy: "Repair what `redisinfra status` reports. If a final snapshot may take too long, raise "
+            + "pod.gracePeriod or switch on persistence.appendOnly, in a separate up before the stop.");
 
     public static readonly DiagnosticDescriptor DeletesPvcs = new(
         "RI4755",
@@ -47,7 +48,7 @@ public static class StopErrors
         "RI4756",
         Text: "A PVC of a stopped deployment is missing, was created again, is being deleted, or loses its volume.",
         Cause: "Its server would start without its data.",
-        Remedy: "Before you start the deployment, follow docs/how-to/stop.md#if-a-pvc-was-deleted.");
+        Remedy: "Before you start the deployment, follow docs/how-to/restart.md#if-a-pvc-was-deleted.");
 
     public static readonly DiagnosticDescriptor PodRemains = new(
         "RI4757",

@@ -55,7 +55,7 @@ public partial class OperationsJourney(Journey.State state) : Journey(state)
         Assert.Equal(proxies, await ProxyStartsAsync());
     });
 
-    /// <summary>The steps of docs/how-to/stop.md.</summary>
+    /// <summary>The steps of docs/how-to/restart.md#stop-and-start.</summary>
     [Step]
     public async Task StopAndStart_WhileClientsWrite_LoseNoWrite()
     {

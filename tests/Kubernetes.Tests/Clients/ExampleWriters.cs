@@ -3,7 +3,7 @@ using static RedisInfra.Tests.ClientExample;
 namespace Kubernetes.Tests.Clients;
 
 /// <summary>
-/// A writer for each example of docs/how-to/clients.md. They run on this machine, so they survive the faults of nodes.
+/// A writer for each example of docs/reference/clients.md. They run on this machine, so they survive node faults.
 /// </summary>
 internal sealed class ExampleWriters(CliProject project) : IAsyncDisposable
 {

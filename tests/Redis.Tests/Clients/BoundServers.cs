@@ -76,11 +76,11 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
         File.WriteAllText($"{_folder}/cert.pem.key", server.PrivateKey);
     }
 
-    /// <summary>Clients get the default rules, which docs/how-to/users.md must show.</summary>
+    /// <summary>Clients get the default rules, which docs/how-to/secure.md must show.</summary>
     private static string DocumentedRules()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "how-to", "users.md"));
-        Assert.Contains($"    {ServerUsers.ApplicationRules}\n", page);
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "how-to", "secure.md"));
+        Assert.Contains($"\n{ServerUsers.ApplicationRules}\n", page);
         return ServerUsers.ApplicationRules;
     }
 

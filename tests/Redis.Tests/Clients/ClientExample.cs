@@ -2,11 +2,11 @@ using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Tests;
 
-/// <summary>The examples of docs/how-to/clients.md. Each leaves its client in the variable <c>redis</c>.</summary>
+/// <summary>The examples of docs/reference/clients.md. Each leaves its client in the variable <c>redis</c>.</summary>
 internal static class ClientExample
 {
     private static readonly CodeBlock[] s_blocks =
-        [.. CodeBlock.Read(Path.Combine(Repository.Root, "docs", "how-to", "clients.md"))];
+        [.. CodeBlock.Read(Path.Combine(Repository.Root, "docs", "reference", "clients.md"))];
 
     /// <param name="library">The heading of a section.</param>
     /// <param name="topology">The words before one of its blocks, such as "One address".</param>

@@ -5,7 +5,7 @@ using static RedisInfra.Tests.ClientExample;
 
 namespace Redis.Tests.Clients;
 
-/// <summary>Each block of docs/how-to/clients.md connects, writes keys of all shards, and reads them.</summary>
+/// <summary>Each block of docs/reference/clients.md connects, writes keys of all shards, and reads them.</summary>
 public sealed class ClientPageTests : IDisposable
 {
     private const string CSharpEnd = """

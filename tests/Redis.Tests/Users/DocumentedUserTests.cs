@@ -4,7 +4,7 @@ using StackExchange.Redis;
 
 namespace Redis.Tests.Users;
 
-/// <summary>The example user of docs/how-to/users.md, on a real server.</summary>
+/// <summary>The example user of docs/how-to/secure.md, on a real server.</summary>
 public sealed class DocumentedUserTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-user-").FullName;
@@ -15,7 +15,7 @@ public sealed class DocumentedUserTests : IDisposable
     public async Task ExampleUser_ConnectsAndWrites_ButCanNotUseLua()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        var page = Path.Combine(Path.GetDirectoryName(NewerServers.Script)!, "../../docs/how-to/users.md");
+        var page = Path.Combine(Path.GetDirectoryName(NewerServers.Script)!, "../../docs/how-to/secure.md");
         var rules = File.ReadLines(page).Single(line => line.Contains("name: app, rules:")).Split('"')[1];
         var port = FreePorts.Next();
         await File.WriteAllTextAsync(

@@ -27,8 +27,8 @@ internal sealed class CertificateRules(Observation observation, PodRoster roster
             Finding.About(
                 $"Secret {certificate.Secret}", HealthLevel.Failing, HealthErrors.CertificateInvalid,
                 text,
-                remedy: "If the certificate is your own or from an issuer, see docs/how-to/tls.md. Otherwise run "
-                    + "`redisinfra up`, which restores the generated certificate.");
+                remedy: "If the certificate is your own or from an issuer, see docs/how-to/secure.md#tls. "
+                    + "Otherwise run `redisinfra up`, which restores the generated certificate.");
     }
 
     /// <summary>An ensemble has no binding. Its servers are reached by the names of their pods.</summary>
