@@ -12,7 +12,7 @@ public sealed class OverviewTests : ProjectFixture
     private const string Resources = "resources: { cpu: 20m, memory: 128Mi }";
     private const string Storage = "storage: { claims: { size: 100Mi } }";
 
-    /// <summary>The rules of docs/how-to/secure.md. The default user is off, so applications need these.</summary>
+    /// <summary>Rules for an application. The default user is off, so clients need these.</summary>
     private const string AppRules = "~app:* &app.* +@read +@write +@connection +@transaction -@dangerous -@scripting";
     private const string ClusterRules = "+cluster|nodes +cluster|slots +cluster|shards";
 
