@@ -20,7 +20,9 @@ internal sealed class LabBenchCommands(IAnsiConsole console)
             Description = "Only the runs whose names contain this, such as valkey or sentinel-redis.",
         };
         var command = new Command(
-            name, $"{description} Writes docs/explanation/benchmarks.md. Needs the lab, and an otherwise idle machine.")
+            name,
+            $"{description} Saves its tables in redisinfra-bench in the folder for temporary files, and updates "
+            + "docs/explanation/benchmarks.md. Needs the lab, and an otherwise idle machine.")
         {
             only,
         };

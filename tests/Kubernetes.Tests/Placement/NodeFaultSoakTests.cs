@@ -2,7 +2,7 @@ namespace Kubernetes.Tests.Placement;
 
 /// <summary>
 /// Drains, powers off and cuts off each node in turn, under all topologies with their default placement and timeouts.
-/// Nobody runs <c>up</c> in between. docs/explanation/reliability.md has the table, and says how to run a part of it.
+/// Nobody runs <c>up</c> in between. To run only some faults, set a variable such as NODE_FAULTS=drain,cut:node-b.
 /// </summary>
 [Collection(WholeLabCollection.Name)]
 [Trait("Category", "Soak")]
@@ -36,9 +36,6 @@ public sealed class NodeFaultSoakTests : ProjectFixture
             await RunAsync(faults);
         });
 
-        var isWholeRun = faults.Count == NodeFault.All.Count;
-        if (isWholeRun && Environment.GetEnvironmentVariable("UPDATE_SNAPSHOTS") == "1")
-            await _table.WriteToPageAsync();
         Assert.True(_failures.Count == 0, string.Join('\n', _failures));
     }
 

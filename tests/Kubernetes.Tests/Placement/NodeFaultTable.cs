@@ -1,13 +1,8 @@
-using RedisInfra.Cli.Common;
-
 namespace Kubernetes.Tests.Placement;
 
-/// <summary>The table of node faults in docs/explanation/reliability.md.</summary>
+/// <summary>The results of all node faults, which docs/explanation/reliability.md summarizes.</summary>
 internal sealed class NodeFaultTable
 {
-    private const string Start = "<!-- NodeFaultSoakTests writes the table from here -->";
-    private const string End = "<!-- to here -->";
-
     private static readonly string[] s_columns =
     [
         "fault", "topology", "masters on the node", "new master after", "longest wait", "lost writes", "whole after",
@@ -28,16 +23,6 @@ internal sealed class NodeFaultTable
         }
 
         await File.WriteAllLinesAsync(ProgressFile, _lines);
-    }
-
-    public async Task WriteToPageAsync()
-    {
-        var file = Path.Combine(Repository.Root, "docs/explanation/reliability.md");
-        var page = await File.ReadAllTextAsync(file);
-        var start = page.IndexOf(Start, StringComparison.Ordinal);
-        var end = page.IndexOf(End, StringComparison.Ordinal);
-        Assert.True(start >= 0 && end > start, $"{file} lacks the markers of the table");
-        await File.WriteAllTextAsync(file, $"{page[..start]}{Start}\n\n{string.Join('\n', _lines)}\n\n{page[end..]}");
     }
 
     private static string Format(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";

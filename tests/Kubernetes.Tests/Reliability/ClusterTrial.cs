@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Kubernetes.Tests.Reliability;
 
 /// <summary>
-/// A test of a new Redis Cluster while two applications write: a row of docs/explanation/reliability.md.
+/// A test of a new Redis Cluster while two applications write, for docs/explanation/reliability.md.
 /// </summary>
 public abstract class ClusterTrial : IAsyncLifetime
 {
