@@ -57,8 +57,7 @@ switch (args)
         SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
         return await RunAsync(pod, Supervisors.Create(pod, kind));
     default:
-        await Console.Error.WriteLineAsync(
-            "This program only runs in the pods of RedisInfra: see docs/explanation/agent.md.");
+        await Console.Error.WriteLineAsync("This program only runs in the pods of RedisInfra.");
         return 2;
 }
 

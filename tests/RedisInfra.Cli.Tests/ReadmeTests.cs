@@ -21,7 +21,7 @@ public class ReadmeTests
         root.Add(LabCommands.Create(console));
         root.Add(TestCommand.Create(console));
         root.Add(BenchCommand.Create(console));
-        var commands = Regex.Matches(Read(document), @"^ {4}\./redisinfra (?<args>[^\n#]+)", RegexOptions.Multiline)
+        var commands = Regex.Matches(Read(document), @"^ *\./redisinfra (?<args>[^\n#]+)", RegexOptions.Multiline)
             .Select(m => m.Groups["args"].Value.Trim()).ToList();
         Assert.NotEmpty(commands);
         Assert.All(commands,

@@ -5,7 +5,7 @@ namespace Tidy.Tests;
 
 /// <summary>
 /// Commands that take slots or epochs away from a node, or guess which of two copies is right, are never sent to a
-/// cluster that may hold data: docs/explanation/moving-slots.md.
+/// cluster that may hold data: docs/adr/0037-moving-slots.md.
 /// </summary>
 public class ClusterCommandTests
 {
@@ -19,7 +19,7 @@ public class ClusterCommandTests
         where token.IsKind(SyntaxKind.StringLiteralToken) || token.IsKind(SyntaxKind.InterpolatedStringTextToken)
         from command in s_never
         where token.ValueText.Contains(command, StringComparison.Ordinal)
-        // Only on behalf of a master whose agent keeps it from starting: docs/explanation/cluster-healing.md.
+        // Only on behalf of a master whose agent keeps it from starting: docs/adr/0012-members-are-recalled.md.
         where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/PromotionCommand.cs", "TAKEOVER")
         // Only after a person has confirmed that the lost machines are off: docs/reference/command-line.md.
         where (file.Path, command)

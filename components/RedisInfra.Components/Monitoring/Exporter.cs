@@ -11,7 +11,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// An exporter, which reads the metrics of any pod that Prometheus names. It has a pod of its own, because a pod isn't
-/// ready while one of its containers is down. Nothing waits for it (ADR 0022).
+/// ready while one of its containers is down. Nothing waits for it (ADR 0025).
 /// </summary>
 /// <param name="Image">The image.</param>
 /// <param name="Variables">The environment variables.</param>

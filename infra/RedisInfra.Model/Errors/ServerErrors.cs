@@ -71,7 +71,7 @@ public static class ServerErrors
             + "servers.",
         Cause: "Finished steps are kept, and the message says what is left.",
         Remedy: "Remove the cause and run the command again: it continues. If an atomic migration of slots hangs, see "
-            + "docs/explanation/moving-slots.md#atomic-migration.");
+            + "docs/data-loss.md#an-atomic-migration-hangs.");
 
     public static readonly DiagnosticDescriptor AnotherRun = new(
         "RI3255",

@@ -29,7 +29,7 @@ public sealed class StrandedKeysTests : IAsyncLifetime
 
     private RebalanceRequest Even => new(_cluster.Desired(3));
 
-    /// <summary>And is brought to its owner as docs/explanation/moving-slots.md tells.</summary>
+    /// <summary>And is brought to its owner as docs/runbooks/delete-data.md tells.</summary>
     [Fact]
     public async Task RunAsync_TheOwnerLacksOne_RefusesAndNamesItUntilItIsBroughtBack()
     {

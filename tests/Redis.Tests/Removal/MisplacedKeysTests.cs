@@ -68,7 +68,7 @@ public sealed class MisplacedKeysTests : IAsyncLifetime
         await AssertStayingAsync(501);
     }
 
-    /// <summary>As docs/explanation/moving-slots.md tells how to bring one to its owner.</summary>
+    /// <summary>As docs/runbooks/delete-data.md tells how to bring one to its owner.</summary>
     [Fact]
     public async Task RunAsync_WhatTheOwnerLackedIsBroughtToIt_Leaves()
     {

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace RedisInfra.Admin.Tests.Simulation;
 
 /// <summary>
-/// The same executor, made to break one rule (docs/explanation/moving-slots.md), must fail within a few seeds
+/// The same executor, made to break one rule (docs/adr/0037-moving-slots.md), must fail within a few seeds
 /// that it passes otherwise: the simulation sees what the rules are there for.
 /// </summary>
 public sealed class BrokenRuleTests(ITestOutputHelper output)

@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Harness;
 
-/// <summary>Runs a simulation with many seeds: docs/explanation/simulation.md.</summary>
+/// <summary>Runs a simulation with many seeds: docs/contributing.md#simulations.</summary>
 internal static class Seeds
 {
     private const int MaxReported = 20;

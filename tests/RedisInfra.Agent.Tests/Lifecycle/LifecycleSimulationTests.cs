@@ -5,7 +5,7 @@ namespace RedisInfra.Agent.Tests.Lifecycle;
 
 /// <summary>
 /// Pools, ensembles and single servers are installed, resized, destroyed and installed again on folders that outlive
-/// them. The remainder of a seed divided by 5 chooses the topology. See docs/explanation/simulation.md.
+/// them. The remainder of a seed divided by 5 chooses the topology. See docs/contributing.md#simulations.
 /// </summary>
 public sealed class LifecycleSimulationTests(ITestOutputHelper output)
 {
