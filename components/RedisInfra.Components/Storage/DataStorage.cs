@@ -19,7 +19,7 @@ public abstract record DataStorage
         /// volume expansion. A smaller size is refused.
         /// </summary>
         /// <value>
-        /// A size, preferably twice the memory limit or more, for rewrites of the append-only file; 8Gi unless set.
+        /// A size, for Redis with persistence at least four times maxmemory plus 64Mi; 8Gi unless set.
         /// </value>
         [OnChange(ChangeKind.Live | ChangeKind.Refused), Amount]
         public Input<string> Size { get; init; } = "8Gi";
@@ -87,7 +87,9 @@ public abstract record DataStorage
     public sealed record Ephemeral : DataStorage
     {
         /// <summary>The amount that a pod can write before Kubernetes evicts it.</summary>
-        /// <value>A size such as 2Gi; no limit unless set.</value>
+        /// <value>
+        /// A size, for Redis with persistence at least four times maxmemory plus 64Mi; no limit unless set.
+        /// </value>
         [OnChange(ChangeKind.Restart), Amount]
         public Input<string>? SizeLimit { get; init; }
     }

@@ -116,7 +116,8 @@ public static class ArgumentErrors
         "RI2253",
         Text: "The files of a full server may not fit on its volume.",
         Cause: "A server with a full PVC refuses writes, and a pod that exceeds its ephemeral storage is evicted.",
-        Remedy: "Declare a larger volume, or less memory.",
+        Remedy: "Declare a larger volume, or less memory. With persistence, a volume needs four times maxmemory plus "
+            + "64Mi.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor NoFailureTolerated = new(
