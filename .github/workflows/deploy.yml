@@ -1,4 +1,4 @@
-# Deploys each stack after a merge, one after another. Protect the environments first: docs/how-to/production.md.
+# Deploys each stack after a merge, one after another. Protect the environments first: docs/how-to/pull-requests.md.
 name: Deploy
 on:
   push:

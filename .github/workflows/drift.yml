@@ -1,5 +1,5 @@
 # Fails if something in Kubernetes or Redis isn't as declared any more, or couldn't be checked.
-# Nobody approves these runs, so their environments must only accept the branch main: docs/how-to/production.md.
+# Nobody approves these runs, so their environments must only accept the branch main: docs/how-to/pull-requests.md.
 name: Drift
 on:
   schedule:

@@ -1,5 +1,6 @@
 # Shows in each pull request what it does to data and pods.
-# It runs the code of the pull request with the secrets of a stack. Protect the environments first: docs/how-to/production.md.
+# It runs the code of the pull request with the secrets of a stack. Protect the environments first:
+# docs/how-to/pull-requests.md.
 name: Preview
 on: pull_request
 permissions: {}

@@ -1,4 +1,4 @@
-# Optional: docs/how-to/production.md#permissions-for-nodes-and-zones.
+# Optional: docs/reference/platforms.md#permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: redisinfra }

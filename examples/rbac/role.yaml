@@ -1,4 +1,4 @@
-# Enough for previews, up, destroy and the daily commands in one namespace: docs/how-to/production.md#permissions.
+# Enough for previews, up, destroy and the daily commands in one namespace: docs/reference/platforms.md#permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: { name: redisinfra }

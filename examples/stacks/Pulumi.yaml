@@ -1,3 +1,3 @@
 name: redis-infra
-description: Seven example stacks. See docs/reference/example-stacks.md.
+description: Example stacks. See docs/reference/example-stacks.md.
 runtime: { name: dotnet, options: { binary: redisinfra-stacks } }

@@ -10,7 +10,7 @@ using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Components.Tests;
 
-/// <summary>The rules of docs/how-to/managed-kubernetes.md, for the objects of every variant.</summary>
+/// <summary>The rules of docs/reference/platforms.md, for the objects of every variant.</summary>
 public sealed class PlatformTests
 {
     private static readonly Task<List<RecordingMocks>> s_variants = Task.Run(RenderAsync);

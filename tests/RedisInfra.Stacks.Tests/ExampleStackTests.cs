@@ -21,7 +21,8 @@ public sealed partial class ExampleStackTests
 
         var options = $"--cwd examples/stacks --stack {name} --yes";
         Assert.Equal([$"./redisinfra up {options}", $"./redisinfra destroy {options}"], commands);
-        Assert.All(commands, command => Assert.Contains($"\n    {command}\n", s_page));
+        Assert.All(commands, command => Assert.Contains($"\n{command.Replace(name, "NAME")}\n", s_page));
+        Assert.Contains($"/Pulumi.{name}.yaml)", s_page);
     }
 
     /// <summary>Three examples and the stack dev have a deployment with the same name.</summary>

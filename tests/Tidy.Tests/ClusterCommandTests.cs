@@ -21,7 +21,7 @@ public class ClusterCommandTests
         where token.ValueText.Contains(command, StringComparison.Ordinal)
         // Only on behalf of a master whose agent keeps it from starting: docs/adr/0012-members-are-recalled.md.
         where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/PromotionCommand.cs", "TAKEOVER")
-        // Only after a person has confirmed that the lost machines are off: docs/reference/command-line.md.
+        // Only after a person has confirmed that the lost machines are off: docs/runbooks/dead-node.md.
         where (file.Path, command)
             is not ("infra/RedisInfra.Admin/Placement/LostMasterPromoter.cs", "TAKEOVER" or "BUMPEPOCH")
         // Only to a cluster whose keys and clients have been taken over: docs/explanation/takeover.md.

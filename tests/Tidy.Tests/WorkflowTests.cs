@@ -28,15 +28,13 @@ public partial class WorkflowTests
 
     /// <summary>Who copies the workflows has to set these.</summary>
     [Fact]
-    public void Setting_Always_IsInTheGuide()
-    {
-        var guide = SourceTree.Files.Single(file => file.Path == "docs/how-to/production.md").Text;
-        Findings.None(
-            from file in Workflows
-            from Match match in Setting().Matches(file.Text)
-            where !guide.Contains($"`{match.Groups[1].Value}`")
-            select $"{file.Path}: {match.Value} isn't in docs/how-to/production.md");
-    }
+    public void Setting_Always_IsInTheGuide() => Findings.None(
+        from file in Workflows
+        let page = Path.GetFileName(file.Path) == "release.yml" ? "docs/release.md" : "docs/how-to/pull-requests.md"
+        let guide = SourceTree.Files.Single(candidate => candidate.Path == page).Text
+        from Match match in Setting().Matches(file.Text)
+        where !guide.Contains($"`{match.Groups[1].Value}`")
+        select $"{file.Path}: {match.Value} isn't in {page}");
 
     [Fact]
     public void Job_Always_DeclaresItsPermissions() =>

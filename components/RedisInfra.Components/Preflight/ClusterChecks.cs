@@ -25,7 +25,7 @@ internal static class ClusterChecks
                 "The component has the option RetainOnDelete.",
                 cause: "Its resources would inherit the option, so removed shards would keep running.",
                 remedy: "Remove the option. Use Protect to prevent a deletion, and the retention policy Retain to "
-                    + "keep the PVCs after a deletion. See docs/how-to/production.md#protect-the-data.");
+                    + "keep the PVCs after a deletion. See docs/how-to/environments.md#protect-the-data.");
         }
 
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);

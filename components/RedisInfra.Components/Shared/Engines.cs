@@ -29,7 +29,7 @@ internal static class Engines
                 violations.Add(
                     ArgumentErrors.Conflict, "Image",
                     $"The image \"{name}\" is an image of {other}, but `Engine` is `{engine}`.",
-                    remedy: $"Set `Engine` to `{other}`, or use an image of {engine}. See docs/how-to/valkey.md.");
+                    remedy: $"Set `Engine` to `{other}`, or use an image of {engine}.");
             }
         });
     }

@@ -62,5 +62,5 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
     private Diagnostic Unreadable(string why) => BackupErrors.ScheduleFailing.At(
         Name, $"The CronJob of the backups couldn't be read: {why.TrimEnd('.')}.",
         remedy: "Run `redisinfra up --refresh`, and make sure that you have the RBAC permissions in "
-                + "docs/how-to/production.md.");
+                + "docs/reference/platforms.md#permissions.");
 }

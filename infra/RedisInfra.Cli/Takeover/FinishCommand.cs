@@ -10,7 +10,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Takeover;
 
-/// <summary><c>redisinfra takeover finish NAME</c>: docs/reference/command-line.md#finish-a-takeover.</summary>
+/// <summary><c>redisinfra takeover finish NAME</c>: docs/how-to/take-over.md.</summary>
 internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands parent)
 {
     private readonly Option<bool> _acceptDataLoss = new("--accept-data-loss")

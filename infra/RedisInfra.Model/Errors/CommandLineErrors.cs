@@ -87,7 +87,7 @@ public static class CommandLineErrors
         Text: "A program that the command needs wasn't found, and couldn't be installed.",
         Cause: "",
         Remedy: "Install the program, and put it on the PATH. For the Pulumi CLI and the lab's Kubernetes, micromamba "
-            + "or a mirror is enough: see docs/reference/command-line.md.");
+            + "or a mirror is enough: see docs/reference/command-line.md#the-pulumi-cli.");
 
     public static readonly DiagnosticDescriptor FilesNotLoaded = new(
         "RI6067",

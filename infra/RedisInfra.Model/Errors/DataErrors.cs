@@ -44,7 +44,7 @@ public static class DataErrors
         Text: "The new image can't read the files of the running servers.",
         Cause: "",
         Remedy: "Use the same or a newer version: see docs/reference/changes.md#versions. For another engine, see "
-            + "docs/how-to/valkey.md#move-with-a-backup.");
+            + "docs/reference/images.md#valkey.");
 
     public static readonly DiagnosticDescriptor TooFewDatabases = new(
         "RI4808",

@@ -33,7 +33,8 @@ public static class KubernetesErrors
         "RI4007",
         Text: "The user lacks an RBAC permission.",
         Cause: "",
-        Remedy: "Ask the cluster's administrator for the missing permissions: see docs/how-to/production.md.");
+        Remedy: "Ask the cluster's administrator for the missing permissions: see "
+            + "docs/reference/platforms.md#permissions.");
 
     public static readonly DiagnosticDescriptor MissingFeature = new(
         "RI4008",
@@ -69,7 +70,7 @@ public static class KubernetesErrors
         Text: "This run would delete the deployment, which is protected.",
         Cause: "",
         Remedy: "If you do want to delete the deployment, remove protect and run up first: see "
-            + "docs/how-to/production.md#protect-the-data.");
+            + "docs/how-to/environments.md#protect-the-data.");
 
     public static readonly DiagnosticDescriptor SettingDoesNotFit = new(
         "RI4601",

@@ -56,5 +56,5 @@ public static class StackFileErrors
             + "an input that must be a plain value.",
         Cause: "Such an input decides which resources exist, and is stored and shown in clear text.",
         Remedy: "Pass a plain value, not the output of a resource. In a group or a list, mark only the secret values "
-            + "as secrets. See docs/how-to/other-languages.md.");
+            + "as secrets. See docs/reference/other-languages.md#declare-a-component.");
 }

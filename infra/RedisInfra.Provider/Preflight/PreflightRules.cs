@@ -116,7 +116,7 @@ internal static class PreflightRules
             var role = scope.Key ? "ClusterRole" : "Role";
             yield return KubernetesErrors.MissingPermission.At(
                 subject, $"The user of context \"{facts.Context}\" may not {string.Join("; ", needed)} {where}.",
-                remedy: $"Ask the cluster's administrator for the {role} in docs/how-to/production.md#permissions.");
+                remedy: $"Ask the cluster's administrator for the {role} in docs/reference/platforms.md#permissions.");
         }
     }
 

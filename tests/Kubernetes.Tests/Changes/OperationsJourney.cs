@@ -82,7 +82,7 @@ public partial class OperationsJourney(Journey.State state) : Journey(state)
         Assert.All(await Project.PodsAsync(RedisServers), pod => Assert.Matches($"{pod.Name} +pod-stop", events));
     }
 
-    /// <summary>The steps of docs/how-to/valkey.md. The other changes share the restart.</summary>
+    /// <summary>The steps of docs/reference/images.md#valkey. The other changes share the restart.</summary>
     [Step]
     public async Task Up_ValkeyASidecarAndANewPassword_LosesNoWriteAndRefusesTheWayBack()
     {

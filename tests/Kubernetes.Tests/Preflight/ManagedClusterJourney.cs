@@ -1,7 +1,7 @@
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>
-/// docs/how-to/managed-kubernetes.md, imitated: a webhook changes all pods, new pods wait for a node, and the user has
+/// docs/reference/platforms.md, imitated: a webhook changes all pods, new pods wait for a node, and the user has
 /// only the published Role. Each command must pass at its first try.
 /// </summary>
 public sealed class ManagedClusterJourney(Journey.State state) : Journey(state)

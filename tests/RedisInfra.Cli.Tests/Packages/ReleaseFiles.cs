@@ -27,7 +27,7 @@ public sealed class ReleaseFiles : IAsyncLifetime
 
     public Task DisposeAsync()
     {
-        // The runner keeps the packages for TutorialTests, which would otherwise build them again.
+        // The runner keeps the packages for QuickStartTests, which would otherwise build them again.
         if (Environment.GetEnvironmentVariable("REDISINFRA_TEST_PACKAGES") is { } kept && Directory.Exists(Packages))
             Directory.Move(Packages, kept);
         Directory.Delete(_folder, recursive: true);

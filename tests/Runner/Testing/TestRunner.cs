@@ -25,7 +25,7 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     /// <summary>Each suite keeps two cores busy. Side by side, they end no sooner, and clients time out.</summary>
     private async Task<List<SuiteResult>> RunSuitesAsync(TestPlan plan, CancellationToken cancellationToken)
     {
-        // ReleaseTests leaves its packages there for TutorialTests.
+        // ReleaseTests leaves its packages there for QuickStartTests.
         var shared = Directory.CreateTempSubdirectory("redisinfra-run-");
         Environment.SetEnvironmentVariable("REDISINFRA_TEST_PACKAGES", $"{shared}/packages");
         try

@@ -5,19 +5,23 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Languages;
 
 /// <summary>
-/// Follows docs/tutorial.md with the packages of a release, as a user whose home folder is empty. Blocks of "sh" are
-/// run. Each line of a block of "text" must be in the output of the one before, with … for anything. Other blocks are
-/// written to the file that is named right before them.
+/// Follows docs/quick-start.md as a user whose home folder is empty. The lab replaces kind, and a local build replaces
+/// the published packages. Blocks of "sh" are run. Each line of a block of "text" must be in the output of the one
+/// before, with … for anything. Other blocks are written to the file that is named right before them.
 /// </summary>
-public sealed partial class TutorialTests
+public sealed partial class QuickStartTests
 {
     private const string Mark = "-- next block --";
 
+    /// <summary>The last section of the page, which <see cref="PrepareReleaseAsync"/> replaces.</summary>
+    private const string BuildSection = "## Before the first release";
+
     [LabFact]
-    public async Task Tutorial_InAnEmptyFolderWithEmptyCaches_WorksAsWritten()
+    public async Task QuickStart_InAnEmptyFolderWithEmptyCaches_WorksAsWritten()
     {
-        var blocks = Block().Matches(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/tutorial.md")));
-        var folder = Directory.CreateTempSubdirectory("redisinfra-tutorial-");
+        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/quick-start.md"));
+        var blocks = Block().Matches(page.Split(BuildSection)[0]);
+        var folder = Directory.CreateTempSubdirectory("redisinfra-quick-start-");
         try
         {
             await PrepareReleaseAsync(folder.CreateSubdirectory("release"));
@@ -34,7 +38,7 @@ public sealed partial class TutorialTests
         }
         finally
         {
-            await Lab.TryKubectlAsync("delete", "namespace", "tutorial", "--ignore-not-found", "--wait=false");
+            await Lab.TryKubectlAsync("delete", "namespace", "quick-start", "--ignore-not-found", "--wait=false");
             folder.Delete(recursive: true);
         }
     }
@@ -53,7 +57,7 @@ public sealed partial class TutorialTests
         await RunAsync($"PLATFORMS= '{Repository.Root}/.ci/release' '{release}' -p:RunAnalyzers=false", []);
     }
 
-    /// <summary>It keeps this machine's package sources, and adds the release.</summary>
+    /// <summary>It adds the release to this machine's package sources, and makes kind do nothing.</summary>
     private static string Script(MatchCollection blocks, string folder)
     {
         var sources = Path.Combine(Environment.GetEnvironmentVariable("HOME")!, ".nuget/NuGet/NuGet.Config");
@@ -61,6 +65,7 @@ public sealed partial class TutorialTests
             mkdir -p ~/.nuget/NuGet '{folder}/empty' && cd '{folder}/empty'
             [ ! -e '{sources}' ] || cp '{sources}' ~/.nuget/NuGet
             dotnet nuget add source '{folder}/release/packages'
+            kind() (true)
 
             """);
         foreach (var groups in blocks.Select(block => block.Groups))
