@@ -1,5 +1,5 @@
 # A Redis Cluster of 3 masters and 3 replicas on static NFS volumes, one for each pod, that nothing else can bind. See
-# docs/how-to/nfs.md.
+# docs/reference/storage.md#nfs.
 #
 # It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
 #   ./redisinfra up --cwd examples/stacks --stack cluster-on-nfs --yes

@@ -8,7 +8,7 @@ namespace Tidy.Tests;
 /// <summary>Advice that can destroy data comes from DestructiveAdvice, which asks for the evidence.</summary>
 public partial class AdviceTests
 {
-    private const string Guide = "docs/how-to/delete-data.md";
+    private const string Guide = "docs/runbooks/delete-data.md";
 
     private static readonly string[] s_sources =
         ["infra/RedisInfra.Model/Errors/DestructiveAdvice.cs", "infra/RedisInfra.Contract/Errors/AgentAdvice.cs"];

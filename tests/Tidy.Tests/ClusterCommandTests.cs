@@ -24,7 +24,7 @@ public class ClusterCommandTests
         // Only after a person has confirmed that the lost machines are off: docs/runbooks/dead-node.md.
         where (file.Path, command)
             is not ("infra/RedisInfra.Admin/Placement/LostMasterPromoter.cs", "TAKEOVER" or "BUMPEPOCH")
-        // Only to a cluster whose keys and clients have been taken over: docs/explanation/takeover.md.
+        // Only to a cluster whose keys and clients have been taken over: docs/how-to/take-over.md.
         where (file.Path, command) is not ("infra/RedisInfra.Admin/Takeover/OldServers.cs", "DELSLOTS")
         select file.At(token.Parent!, command));
 }

@@ -9,7 +9,7 @@ public enum RedisStandaloneWorkload
     /// <summary>
     /// A Deployment with the strategy Recreate, which stops the old pod before it starts the new one. If a node can't
     /// be reached, the old pod may still run there. The new pod then waits for the lease in the data folder:
-    /// see docs/how-to/existing-data.md. Kubernetes restarts this pod by itself, so the server needs persistence on
+    /// see docs/runbooks/volumes.md. Kubernetes restarts this pod by itself, so the server needs persistence on
     /// PVCs or NFS, unless <see cref="RedisServerArgs.AllowDataLoss"/> has "always".
     /// </summary>
     Deployment,

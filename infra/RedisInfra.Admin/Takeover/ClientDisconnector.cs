@@ -6,7 +6,7 @@ namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
 /// Makes the clients of fenced servers connect to their Service again.
-/// See docs/explanation/takeover.md#clients-that-remember-servers.
+/// Sentinel and cluster clients remember the addresses of pods, so closing their connections isn't enough.
 /// </summary>
 internal sealed class ClientDisconnector(
     OldServers oldServers, TakeoverRequest request, TimeProvider time, Func<Diagnostic, Task> warn)

@@ -4,7 +4,7 @@ namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
 /// Follows up on the clients of fenced servers after they were disconnected, until the servers refuse no commands.
-/// See docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.
+/// StackExchange.Redis may return to an old slot map, and a late kube-proxy may lead a client to an old server again.
 /// </summary>
 internal sealed class RemainingClients(OldServers oldServers, TimeProvider time)
 {

@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
 /// Stops the old pods after the switch, and does so again if Helm or somebody else has brought them back.
-/// See docs/explanation/takeover.md#the-old-pods.
+/// See docs/runbooks/takeover.md#the-old-pods.
 /// </summary>
 internal sealed class SourceShutdown(
     ITakeoverSite site, TakeoverRequest request, TimeProvider time, Func<Diagnostic, Task> warn)

@@ -8,7 +8,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Gives the clients back to the source (docs/explanation/takeover.md#the-rollback). As at the switch, one write of the
+/// Gives the clients back to the source (docs/runbooks/takeover.md). As at the switch, one write of the
 /// record decides which side is valid, and both sides are fenced at that moment.
 /// </summary>
 /// <param name="report">Receives the progress.</param>

@@ -12,7 +12,7 @@ namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
 /// Takes over the keys and the clients of an existing Redis, the source, into a deployment, the target
-/// (docs/explanation/takeover.md). Each method first reads how far earlier runs have come.
+/// (docs/how-to/take-over.md). Each method first reads how far earlier runs have come.
 /// </summary>
 public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {

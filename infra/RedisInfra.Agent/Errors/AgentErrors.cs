@@ -24,7 +24,7 @@ public static class AgentErrors
         Text: "A test restore has found that a backup is damaged.",
         Cause: "",
         Remedy: "Don't rely on this backup. Take a new backup, and test it. If that is damaged too, see "
-            + "docs/how-to/backups.md#when-a-test-fails.");
+            + "docs/runbooks/backups.md#when-a-test-fails.");
 
     public static readonly DiagnosticDescriptor LibraryConflict = new(
         "RI7022",
@@ -58,7 +58,7 @@ public static class AgentErrors
         Text: "A backup isn't deleted, because it is held, is the newest usable or tested backup, belongs to another "
             + "deployment, is used by an unfinished restore, or may still be being stored.",
         Cause: "",
-        Remedy: "Choose another backup, or see docs/how-to/backups.md#delete-a-backup.");
+        Remedy: "Choose another backup, or see docs/runbooks/backups.md#delete-a-backup.");
 
     public static readonly DiagnosticDescriptor NoRoomForBackup = new(
         "RI7045",
@@ -80,7 +80,7 @@ public static class AgentErrors
             + "there are no such backups, a backup is held, or the deployment doesn't yet have a tested backup of "
             + "its own that contains their keys.",
         Cause: "",
-        Remedy: "See redisinfra backup list, and docs/how-to/backups.md#foreign-backups.");
+        Remedy: "See redisinfra backup list, and docs/runbooks/backups.md#foreign-backups.");
 
     public static readonly DiagnosticDescriptor KeyTooLarge = new(
         "RI7070",

@@ -227,7 +227,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         _files.SetDamagedFilesAside(knownDamage);
         return FinishRepair(
             $"discarded. The damaged files are in {_files.ListFoldersSetAside()}. The server copies the data when the "
-            + "others have a leader. If they can't elect one, see docs/how-to/repair-data.md#lost-volumes");
+            + "others have a leader. If they can't elect one, see docs/runbooks/volumes.md#lost-volumes");
     }
 
     private AgentReply FinishRepair(string outcome)

@@ -9,7 +9,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Takeover;
 
-/// <summary><c>redisinfra takeover rollback NAME</c>: docs/how-to/take-over.md#back-to-the-old-servers.</summary>
+/// <summary><c>redisinfra takeover rollback NAME</c>: docs/runbooks/takeover.md#back-to-the-old-servers.</summary>
 internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands parent)
 {
     private readonly Option<bool> _acceptDataLoss = new("--accept-data-loss")

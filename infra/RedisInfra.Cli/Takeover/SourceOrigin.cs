@@ -64,12 +64,12 @@ internal sealed record SourceOrigin(IReadOnlyList<ReleaseContents> Releases, IRe
     {
         yield return "Run `redisinfra up`. It rehearses, and changes nothing for clients.";
         if (Controllers.Count > 0)
-            yield return "Stop the controller from reverting the switch: see docs/how-to/take-over.md#services.";
+            yield return "Stop the controller from reverting the switch: see docs/reference/takeover-sources.md.";
         yield return "Remove the setting rehearse, and run `redisinfra up`. It switches the clients.";
         if (Controllers.Count > 0)
         {
             yield return "Take Redis out of the place where it is declared: see "
-                + "docs/how-to/delete-data.md#remove-the-old-servers-of-a-takeover.";
+                + "docs/runbooks/delete-data.md#remove-the-old-servers-of-a-takeover.";
         }
         else
         {

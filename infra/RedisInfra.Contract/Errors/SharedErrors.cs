@@ -54,14 +54,14 @@ public static class SharedErrors
         Text: "An encryption key is declared, and a backup isn't signed.",
         Cause: "Anybody who can write to the target may have created it.",
         Remedy: "Choose a signed backup, or take a new one. For backups from before the key, see "
-            + "docs/how-to/backups.md#turn-encryption-on-later.");
+            + "docs/runbooks/backups.md#foreign-backups.");
 
     public static readonly DiagnosticDescriptor FileDamaged = new(
         "RI7017",
         Text: "A file of a backup is missing, is damaged or lacks keys, or its download broke off.",
         Cause: "",
         Remedy: "Repeat a failed download, or the upload of a plain RDB file. Otherwise choose another backup: see "
-            + "docs/how-to/backups.md#when-a-test-fails.");
+            + "docs/runbooks/backups.md#when-a-test-fails.");
 
     public static readonly DiagnosticDescriptor KeysDoNotFit = new(
         "RI7018",
@@ -95,7 +95,7 @@ public static class SharedErrors
         "RI7040",
         Text: "Over half of the keys without a TTL in a shard or a database have disappeared between two backups.",
         Cause: "The last backup before the drop is kept and reported until it is released, even after a restore.",
-        Remedy: "To get the keys back, see docs/how-to/backups.md#when-keys-disappear.");
+        Remedy: "To get the keys back, see docs/runbooks/backups.md#when-keys-disappear.");
 
     public static readonly DiagnosticDescriptor HoldCheckFailed = new(
         "RI7041",
@@ -108,7 +108,7 @@ public static class SharedErrors
         Text: "The encryption key of the backups was changed, added or removed, and `keyFingerprint` doesn't confirm "
             + "that.",
         Cause: "No backup is taken, because your saved copy of the key might not decrypt it.",
-        Remedy: "Put the previous key back. If the change is intended, see docs/how-to/backups.md#rotate-the-key.");
+        Remedy: "Put the previous key back. If the change is intended, see docs/runbooks/backups.md#rotate-the-key.");
 
     public static readonly DiagnosticDescriptor Flushed = new(
         "RI7060",
@@ -141,6 +141,6 @@ public static class SharedErrors
         "RI7093",
         Text: "Backups in the target can't be read, so retention never deletes them.",
         Cause: "",
-        Remedy: "Run redisinfra backup list for the reasons, and see docs/reference/backups.md#unreadable-backups.",
+        Remedy: "Run redisinfra backup list for the reasons, and see docs/runbooks/backups.md#unreadable-backups.",
         Severity.Warning);
 }

@@ -41,6 +41,6 @@ public sealed record ClusterIdentity(KubeContext Context, string? Uid)
         return KubernetesErrors.UnknownIdentity.At(
             where, text, cause: $"The deployment is in the cluster with the identity {expected}.",
             remedy: $"{KubernetesErrors.UnknownIdentity.Remedy} If the cluster is gone, see "
-                + "docs/how-to/replaced-cluster.md.");
+                + "docs/runbooks/lost-state.md#the-kubernetes-cluster-was-replaced.");
     }
 }

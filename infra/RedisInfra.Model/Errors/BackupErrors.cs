@@ -10,7 +10,7 @@ public static class BackupErrors
         Text: "A deployment or a pool wasn't deleted, because the backup before its deletion has failed.",
         Cause: "Its data would be deleted with it.",
         Remedy: "Correct the cause, and run the command again. If no backup can be taken any more, see "
-            + "docs/how-to/delete-data.md#delete-a-deployment-without-a-backup.");
+            + "docs/runbooks/delete-data.md#delete-a-deployment-without-a-backup.");
 
     public static readonly DiagnosticDescriptor ScheduleFailing = new(
         "RI7010",

@@ -17,7 +17,7 @@ public static class ClusterErrors
         Text: "The cluster has a member that isn't declared.",
         Cause: "An undeclared member can't be checked, and isn't told about changes.",
         Remedy: "Declare all members of the cluster. If a declared member belongs to another cluster, it has to start "
-            + "over: see docs/how-to/delete-data.md#reset-a-member.");
+            + "over: see docs/runbooks/delete-data.md#reset-a-member.");
 
     public static readonly DiagnosticDescriptor MemberCannotRejoin = new(
         "RI3012",
@@ -25,14 +25,14 @@ public static class ClusterErrors
             + "replica whose master is gone.",
         Cause: "",
         Remedy: "The member may have the only copy of some keys. Stop its clients, and check its keys first: see "
-            + "docs/how-to/delete-data.md#reset-a-member.");
+            + "docs/runbooks/delete-data.md#reset-a-member.");
 
     public static readonly DiagnosticDescriptor WrongShardCount = new(
         "RI3014",
         Text: "The number of masters with slots doesn't fit the declared shards.",
         Cause: "A shard must be drained before it is removed, and a new shard needs a member that can be its master.",
         Remedy: "Declare the existing number of shards. If a member of a new shard has to start over, see "
-            + "docs/how-to/delete-data.md#reset-a-member.");
+            + "docs/runbooks/delete-data.md#reset-a-member.");
 
     public static readonly DiagnosticDescriptor FunctionsDiffer = new(
         "RI3017",
@@ -73,14 +73,14 @@ public static class ClusterErrors
         Text: "Some slots have no owner.",
         Cause: "Their keys may be on a lost member, and giving the slots to another member would make the loss final.",
         Remedy: "Bring back the member that had them, or its disk. Otherwise look for their keys: see "
-            + "docs/how-to/delete-data.md#give-up-the-keys-of-a-lost-shard.");
+            + "docs/runbooks/delete-data.md#give-up-the-keys-of-a-lost-shard.");
 
     public static readonly DiagnosticDescriptor ShardWithoutMaster = new(
         "RI3204",
         Text: "A shard has no master that can take its slots, or two masters before the cluster is complete.",
         Cause: "",
         Remedy: "Follow the message, which only names a member to reset if that loses no keys. Otherwise see "
-            + "docs/how-to/delete-data.md#reset-a-member.");
+            + "docs/runbooks/delete-data.md#reset-a-member.");
 
     public static readonly DiagnosticDescriptor KeyTooLargeForMigrate = new(
         "RI3207",
@@ -101,7 +101,7 @@ public static class ClusterErrors
         Text: "A member has keys of a moving slot that the slot's owner doesn't have, or has too many keys in that "
             + "slot to compare them with the owner's keys.",
         Cause: "Clients may have deleted these keys at the owner, or they may be the last copies.",
-        Remedy: "Compare the keys first: see docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+        Remedy: "Compare the keys first: see docs/runbooks/delete-data.md#delete-the-keys-of-a-slot.");
 
     public static readonly DiagnosticDescriptor LargeKey = new(
         "RI3220",
@@ -132,7 +132,7 @@ public static class ClusterErrors
         Text: "A member has keys in slots that it doesn't own, and the owners lack these keys.",
         Cause: "A crash or a failover has left them there, where clients can't find them. They may be the only copies, "
             + "or may have been deleted since.",
-        Remedy: "Compare the keys first: see docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+        Remedy: "Compare the keys first: see docs/runbooks/delete-data.md#delete-the-keys-of-a-slot.");
 
     public static readonly DiagnosticDescriptor KeysLostInMove = new(
         "RI3257",
@@ -170,7 +170,7 @@ public static class ClusterErrors
         Cause: "The member with the older epoch loses the slots and deletes their keys, and either may have the only "
             + "value of a key.",
         Remedy: "Wait some seconds for them to agree. If they don't, compare the keys: see "
-            + "docs/how-to/delete-data.md#delete-the-keys-of-a-slot.");
+            + "docs/runbooks/delete-data.md#delete-the-keys-of-a-slot.");
 
     public static readonly DiagnosticDescriptor AddressUnknown = new(
         "RI3405",

@@ -62,7 +62,7 @@ public static class CommandLineErrors
         Remedy: "Nothing was changed. Keep the old name. To change only the Pulumi name, set `Name` to the old name, "
             + "and give the component a Pulumi alias. To replace a deployment on purpose, first add the new one "
             + "beside it, and remove the old one in a later `up`. With `takeover`, the new deployment gets the keys "
-            + "and the clients: see docs/how-to/change-topology.md.");
+            + "and the clients: see docs/how-to/take-over.md#change-the-topology.");
 
     public static readonly DiagnosticDescriptor DamagedFiles = new(
         "RI6060",

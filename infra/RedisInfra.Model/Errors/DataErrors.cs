@@ -100,5 +100,5 @@ public static class DataErrors
         "RI4817",
         Text: "A server without persistence would load an old snapshot.",
         Cause: "That snapshot may not fit its new memory or version.",
-        Remedy: "Save the snapshot first: see docs/how-to/delete-data.md#delete-an-old-snapshot.");
+        Remedy: "Save the snapshot first: see docs/runbooks/delete-data.md#delete-an-old-snapshot.");
 }

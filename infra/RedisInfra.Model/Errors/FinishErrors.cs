@@ -16,12 +16,12 @@ public static class FinishErrors
         "RI8046",
         Text: "A Helm release that has more than Redis still renders the old Redis, or that couldn't be checked.",
         Cause: "The next upgrade could create the old servers again, and lead the clients to them.",
-        Remedy: "Take Redis out of the release first: see docs/how-to/delete-data.md#retire-a-helm-release.");
+        Remedy: "Take Redis out of the release first: see docs/runbooks/delete-data.md#retire-a-helm-release.");
 
     public static readonly DiagnosticDescriptor ManagedByOthers = new(
         "RI8047",
         Text: "Argo CD, Flux, an operator or the stack itself manages a workload of the old servers.",
         Cause: "The workload would be created again.",
         Remedy: "Protect the switched Services, and then take Redis out of the place where it is declared: see "
-            + "docs/how-to/delete-data.md#remove-the-old-servers-of-a-takeover.");
+            + "docs/runbooks/delete-data.md#remove-the-old-servers-of-a-takeover.");
 }

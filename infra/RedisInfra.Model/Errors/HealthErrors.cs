@@ -54,7 +54,7 @@ public static class HealthErrors
         "RI4908",
         Text: "Somebody has recreated a Kubernetes object with a different value in an immutable field.",
         Cause: "Pulumi would delete the object, and with it pods or data.",
-        Remedy: "Create the object again as it was declared: see docs/how-to/deleted-pvc.md.");
+        Remedy: "Create the object again as it was declared: see docs/runbooks/volumes.md#a-deleted-pvc.");
 
     public static readonly DiagnosticDescriptor UpdateUnfinished = new(
         "RI4909",
@@ -74,7 +74,7 @@ public static class HealthErrors
         Text: "A PVC or PersistentVolume with data is being deleted, is gone, or was created again.",
         Cause: "The data is lost when the pod restarts.",
         Remedy: "Leave the pod running, and don't drain its node. Save the data and repair the PVC as "
-            + "docs/how-to/deleted-pvc.md describes.");
+            + "docs/runbooks/volumes.md#a-deleted-pvc describes.");
 
     public static readonly DiagnosticDescriptor NotRepaired = new(
         "RI4912",
@@ -239,7 +239,8 @@ public static class HealthErrors
         "RI4953",
         Text: "A replica has a different number of keys than its master, and its lag doesn't explain that.",
         Cause: "A failover, or a restart of the master's pod, would replace the master's keys by the replica's.",
-        Remedy: "Find out which of the two is right before the master restarts: see docs/how-to/delete-data.md.");
+        Remedy: "Find out which of the two is right before the master restarts: see "
+            + "docs/runbooks/delete-data.md#resynchronize-a-replica.");
 
     public static readonly DiagnosticDescriptor CommandsRenamed = new(
         "RI4954",
@@ -312,7 +313,7 @@ public static class HealthErrors
         Text: "The failure of one node or zone would stop the deployment, or destroy all copies of some data.",
         Cause: "",
         Remedy: "Run `redisinfra preview`. If it lists the move of a pod, `redisinfra up` makes that move. Otherwise "
-            + "see docs/how-to/spread-pods.md#find-single-points-of-failure.");
+            + "see docs/how-to/nodes.md#find-single-points-of-failure.");
 
     public static readonly DiagnosticDescriptor NoSafePlacement = new(
         "RI4986",
@@ -320,7 +321,7 @@ public static class HealthErrors
             + "single point of failure.",
         Cause: "",
         Remedy: "Add the nodes or zones that the message names, or declare another number of shards. To accept the "
-            + "risk, declare placement.faultTolerance: see docs/how-to/spread-pods.md#accept-a-risk.");
+            + "risk, declare placement.faultTolerance: see docs/how-to/nodes.md#accept-a-risk.");
 
     public static readonly DiagnosticDescriptor OnlyNodesCount = new(
         "RI4987",

@@ -49,7 +49,7 @@ public static class KubernetesErrors
             + "deleted.",
         Cause: "",
         Remedy: "Select the cluster that the deployment was deployed to. If that cluster was rebuilt or is gone, see "
-            + "docs/how-to/replaced-cluster.md.");
+            + "docs/runbooks/lost-state.md#the-kubernetes-cluster-was-replaced.");
 
     public static readonly DiagnosticDescriptor UnknownIdentity = new(
         "RI4011",
@@ -144,6 +144,6 @@ public static class KubernetesErrors
         Text: "Objects that are no longer declared weren't deleted, because they may be in use, a permission is "
             + "missing, or the cluster is unreachable.",
         Cause: "",
-        Remedy: "Check that nothing uses these objects: see docs/how-to/delete-data.md#delete-leftover-objects.",
+        Remedy: "Check that nothing uses these objects: see docs/runbooks/delete-data.md#delete-leftover-objects.",
         Severity.Warning);
 }

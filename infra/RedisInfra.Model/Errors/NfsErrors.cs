@@ -10,7 +10,7 @@ public static class NfsErrors
         Text: "A test pod can't mount an NFS export, or the folder of a member.",
         Cause: "",
         Remedy: "Correct the server, the path or the mount options, or the export on the NFS server, and run up "
-            + "again. See docs/how-to/nfs.md#mount-errors.");
+            + "again. See docs/reference/storage.md#nfs.");
 
     public static readonly DiagnosticDescriptor TestPodFailed = new(
         "RI2623",

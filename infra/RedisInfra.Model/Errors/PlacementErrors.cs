@@ -137,6 +137,7 @@ public static class PlacementErrors
         "RI5171",
         Text: "A pod was restarted to move it to another node or zone, but the scheduler has chosen no better node.",
         Cause: "The better nodes may be full, or other scheduling rules may outweigh the spread.",
-        Remedy: "Make room on these nodes, and let up try again: see docs/how-to/spread-pods.md.",
+        Remedy: "Make room on these nodes, and let up try again: see "
+            + "docs/how-to/nodes.md#find-single-points-of-failure.",
         Severity.Warning);
 }

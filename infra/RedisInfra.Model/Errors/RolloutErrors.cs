@@ -15,7 +15,7 @@ public static class RolloutErrors
         "RI4671",
         Text: "A pod has to restart, and it has, or may have, the last copy of some data. The pod wasn't deleted.",
         Cause: "",
-        Remedy: "Run up again when another server has the data: see docs/reference/storage.md#which-pods-up-deletes.");
+        Remedy: "Run up again when another server has the data: see docs/runbooks/delete-data.md#delete-a-pod.");
 
     public static readonly DiagnosticDescriptor SlowFinalSave = new(
         "RI4672",
@@ -23,7 +23,7 @@ public static class RolloutErrors
         Cause: "This restart loses nothing, because up waits for an AOF or a replica first. A node drain doesn't "
             + "wait.",
         Remedy: "Raise pod.gracePeriod, or switch on persistence.appendOnly: see "
-            + "docs/reference/persistence.md#slow-snapshots.",
+            + "docs/reference/storage.md#slow-snapshots.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor RestartNotSafe = new(

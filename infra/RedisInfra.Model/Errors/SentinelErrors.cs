@@ -70,7 +70,7 @@ public static class SentinelErrors
         Text: "A Sentinel reports that it can't reach the quorum or the majority.",
         Cause: "No failover can start.",
         Remedy: "Start the Sentinels that don't run. If all run, check which users may run PUBLISH at the "
-            + "Sentinels, and see docs/how-to/delete-data.md#reset-a-sentinel.");
+            + "Sentinels, and see docs/runbooks/delete-data.md#reset-a-sentinel.");
 
     public static readonly DiagnosticDescriptor NameInUse = new(
         "RI3532",

@@ -30,7 +30,7 @@ public static class ServerErrors
             + "isn't declared.",
         Cause: "The change would delete these keys, or mix them with others.",
         Remedy: "Find out where these keys come from before you change the server: see "
-            + "docs/how-to/delete-data.md#empty-a-server.");
+            + "docs/runbooks/delete-data.md#empty-a-server.");
 
     public static readonly DiagnosticDescriptor LittleRedundancy = new(
         "RI3033",

@@ -10,14 +10,14 @@ public static class StateErrors
         Text: "The deployment exists in the cluster, but isn't in the state of this stack. Nothing was changed.",
         Cause: "",
         Remedy: "Use the stack and the backend that deployed it, or choose another name. If its state is lost, follow "
-            + "docs/how-to/lost-state.md.");
+            + "docs/runbooks/lost-state.md.");
 
     public static readonly DiagnosticDescriptor CannotAdopt = new(
         "RI4708",
         Text: "A deployment can't be adopted, because it is declared with other shards, members or storage than it "
             + "has, or because the Secret with its passwords is missing.",
         Cause: "",
-        Remedy: "Declare what is deployed, and restore a missing Secret: see docs/how-to/lost-state.md.");
+        Remedy: "Declare what is deployed, and restore a missing Secret: see docs/runbooks/lost-state.md.");
 
     public static readonly DiagnosticDescriptor StackLocked = new(
         "RI5002",
@@ -30,7 +30,7 @@ public static class StateErrors
         Text: "A resource in the state of the stack is damaged, or needs a newer version of RedisInfra.",
         Cause: "Without the old declaration, a change that would lose data can't be recognized.",
         Remedy: "Use the version of RedisInfra that has written the state, or adopt the deployment with a new state: "
-            + "see docs/how-to/lost-state.md.");
+            + "see docs/runbooks/lost-state.md.");
 
     public static readonly DiagnosticDescriptor WrongPassphrase = new(
         "RI5005",

@@ -55,5 +55,5 @@ public static class StopErrors
         Text: "The pod exists although the deployment is declared as stopped.",
         Cause: "The stop hasn't finished, or somebody has started the pod by hand.",
         Remedy: "Run `redisinfra up`, which stops the pod unless you have removed `stopped`. If the pod stays in "
-            + "Terminating, check its node: see docs/how-to/dead-node.md.");
+            + "Terminating, check its node: see docs/runbooks/dead-node.md.");
 }

@@ -12,21 +12,22 @@ public static class StorageErrors
             + "ZooKeeper server, or the size of volumes that can't be resized in this way.",
         Cause: "",
         Remedy: "Roll back the change. For Redis, you can also declare another deployment with `takeover`: see "
-            + "docs/how-to/change-topology.md.");
+            + "docs/how-to/take-over.md#change-the-topology.");
 
     public static readonly DiagnosticDescriptor ForeignFolder = new(
         "RI4830",
         Text: "A member would start on a data folder of another deployment, member or installation, or on data that "
             + "has no record of its owner.",
         Cause: "",
-        Remedy: "Use another name or other storage, or decide about the files: see docs/how-to/existing-data.md.");
+        Remedy: "Use another name or other storage, or decide about the files: see "
+            + "docs/runbooks/volumes.md#volumes-that-already-have-data.");
 
     public static readonly DiagnosticDescriptor FolderNeedsMore = new(
         "RI4833",
         Text: "The data on an existing volume needs more memory, more databases or another version than is declared.",
         Cause: "",
         Remedy: "Declare the memory, databases and version with which the data was written, or decide about the "
-            + "files: see docs/how-to/existing-data.md.");
+            + "files: see docs/runbooks/volumes.md#volumes-that-already-have-data.");
 
     public static readonly DiagnosticDescriptor FolderInUse = new(
         "RI4834",
@@ -38,7 +39,7 @@ public static class StorageErrors
         "RI4836",
         Text: "The data folder of a shard without replicas is missing, while the other shards' folders exist.",
         Cause: "The other members would continue with the data on their volumes.",
-        Remedy: "Put the folder back, or see docs/how-to/existing-data.md.");
+        Remedy: "Put the folder back, or see docs/runbooks/volumes.md#volumes-that-already-have-data.");
 
     public static readonly DiagnosticDescriptor TooFewFormerVoters = new(
         "RI4837",

@@ -11,7 +11,7 @@ public static class TakeoverErrors
             + "proxy, is older than Redis 6.2, or blocks a command that reads keys.",
         Cause: "",
         Remedy: "Repair the source, or correct `takeover`. Name the servers or their Sentinels, not a proxy. You can "
-            + "also restore an RDB file of the source: see docs/how-to/restore.md.");
+            + "also restore an RDB file of the source: see docs/how-to/restore.md#plain-rdb-files.");
 
     public static readonly DiagnosticDescriptor SourceCannotPause = new(
         "RI8004",
@@ -37,14 +37,14 @@ public static class TakeoverErrors
         Text: "The Service of an alias can't be switched. Without a takeover, a Service that belongs to something "
             + "else is left as it is, and this is a warning.",
         Cause: "",
-        Remedy: "Remove the Service from serviceAliases, or see docs/how-to/take-over.md#services.");
+        Remedy: "Remove the Service from serviceAliases, or see docs/reference/takeover-sources.md#services.");
 
     public static readonly DiagnosticDescriptor TargetNotEmpty = new(
         "RI8011",
         Text: "The new servers have keys or clients, or clients may have written to the keys that an interrupted "
             + "copy has left there.",
         Cause: "",
-        Remedy: "Take over into a new deployment, or see docs/how-to/take-over.md#an-interrupted-copy.");
+        Remedy: "Take over into a new deployment, or see docs/runbooks/takeover.md#an-interrupted-copy.");
 
     public static readonly DiagnosticDescriptor AlreadyFenced = new(
         "RI8012",
@@ -69,21 +69,21 @@ public static class TakeoverErrors
         Text: "The switch of the clients to the new servers has stopped halfway, so clients may be unable to write.",
         Cause: "",
         Remedy: "Run up again now, with `takeover` declared: it finishes the switch. To go back instead, see "
-            + "docs/how-to/take-over.md#back-to-the-old-servers.");
+            + "docs/runbooks/takeover.md#back-to-the-old-servers.");
 
     public static readonly DiagnosticDescriptor BothSidesWritable = new(
         "RI8016",
         Text: "The switch was interrupted, and an old master has since lost the fence that made it refuse writes. Or "
             + "the Service of an alias leads to other servers again.",
         Cause: "Both sides may have new writes.",
-        Remedy: "Decide which side to keep: see docs/how-to/take-over.md#if-both-sides-have-writes.");
+        Remedy: "Decide which side to keep: see docs/runbooks/takeover.md#if-both-sides-have-writes.");
 
     public static readonly DiagnosticDescriptor RemovedUnfinished = new(
         "RI8017",
         Text: "A takeover was removed before it had finished.",
         Cause: "",
         Remedy: "Don't use a deployment that has only some of the keys. See "
-            + "docs/how-to/take-over.md#back-to-the-old-servers.",
+            + "docs/runbooks/takeover.md#back-to-the-old-servers.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor FenceRenewed = new(
@@ -91,14 +91,14 @@ public static class TakeoverErrors
         Text: "An old server was accepting writes again after the switch, and has now been fenced to refuse them.",
         Cause: "Clients that connect to its pod may have written there.",
         Remedy: "If you need these writes, save them before you finish the takeover: see "
-            + "docs/how-to/take-over.md#if-both-sides-have-writes.",
+            + "docs/runbooks/takeover.md#if-both-sides-have-writes.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor OldServerMayReturn = new(
         "RI8019",
         Text: "An old server is unreachable, or an old workload couldn't be stopped.",
         Cause: "An old server that starts again may have no fence, and take writes.",
-        Remedy: "Correct the cause, and run up again: see docs/how-to/take-over.md#the-old-pods.",
+        Remedy: "Correct the cause, and run up again: see docs/runbooks/takeover.md#the-old-pods.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor FenceNotLifted = new(
@@ -107,14 +107,13 @@ public static class TakeoverErrors
             + "unless the takeover is given up.",
         Cause: "",
         Remedy: "Make the old servers reachable, and run the command again. If they are gone for good, see "
-            + "docs/how-to/take-over.md#a-fence-that-cant-be-lifted.");
+            + "docs/runbooks/takeover.md#an-old-server-stays-fenced.");
 
     public static readonly DiagnosticDescriptor ClientsStayBehind = new(
         "RI8026",
         Text: "Clients still send commands to fenced servers after a switch or a rollback, and get errors.",
         Cause: "",
-        Remedy: "Restart these clients, with the address of one of the switched Services: see "
-            + "docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.",
+        Remedy: "Restart these clients, with the address of one of the switched Services.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor NextStep = new(
@@ -138,21 +137,21 @@ public static class TakeoverErrors
         Text: "Kubernetes refuses a change that stops an old workload after a takeover has switched the clients.",
         Cause: "",
         Remedy: "Add the missing RBAC permission, or exempt the old pods from the admission policy: see "
-            + "docs/how-to/take-over.md#permissions.");
+            + "docs/reference/takeover-sources.md#permissions.");
 
     public static readonly DiagnosticDescriptor RemovedWithStoppedPods = new(
         "RI8034",
         Text: "The setting `takeover`, or its whole deployment, is being removed while the old pods are still stopped.",
         Cause: "The takeover's record is kept, because only that record can make the old servers work again.",
         Remedy: "End the takeover with `redisinfra takeover finish NAME` or `redisinfra takeover rollback NAME`. Then "
-            + "run the command again: see docs/how-to/take-over.md#5-finish.");
+            + "run the command again: see docs/how-to/take-over.md#finish-or-roll-back.");
 
     public static readonly DiagnosticDescriptor RollbackImpossible = new(
         "RI8035",
         Text: "The takeover can't be rolled back, because the old servers or their keys are gone, or the old servers "
             + "don't start.",
         Cause: "",
-        Remedy: "Nothing was changed. See docs/how-to/take-over.md#back-to-the-old-servers.");
+        Remedy: "Nothing was changed. See docs/runbooks/takeover.md#back-to-the-old-servers.");
 
     public static readonly DiagnosticDescriptor RollbackInterrupted = new(
         "RI8036",
@@ -165,20 +164,20 @@ public static class TakeoverErrors
         Text: "The takeover is rolled back: clients use the old servers, and the deployment is fenced.",
         Cause: "",
         Remedy: "Only the deployment has the writes since the switch. Save those that you need, and then take the "
-            + "deployment out of the stack: see docs/how-to/take-over.md#back-to-the-old-servers.");
+            + "deployment out of the stack: see docs/runbooks/takeover.md#back-to-the-old-servers.");
 
     public static readonly DiagnosticDescriptor RolloutSuspended = new(
         "RI8040",
         Text: "The pod template of this old workload has changed, and its rollout stays suspended after the rollback.",
         Cause: "The pods have no PVC, so new pods would start without any keys.",
         Remedy: "Revert the template before you apply the release again: see "
-            + "docs/how-to/take-over.md#back-to-the-old-servers.",
+            + "docs/runbooks/takeover.md#back-to-the-old-servers.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor FormerPodsRun = new(
         "RI8041",
         Text: "The Service of an alias was switched away from other servers, which still accept writes.",
         Cause: "Clients that are still connected to these servers go on writing there.",
-        Remedy: "Restart the clients now: see docs/how-to/take-over.md#after-the-takeover-is-finished.",
+        Remedy: "Restart the clients now: see docs/runbooks/takeover.md#after-the-takeover-is-finished.",
         Severity.Warning);
 }

@@ -34,7 +34,7 @@ public static class TwemproxyErrors
         "RI3437",
         Text: "Some keys are on shards where the old ring doesn't place them.",
         Cause: "Clients of a proxy with that ring can't read them, and they aren't moved.",
-        Remedy: "Look these keys up first: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool.",
+        Remedy: "Look these keys up first: see docs/runbooks/delete-data.md#delete-misplaced-keys-of-a-pool.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor MisplacedKeys = new(
@@ -42,7 +42,7 @@ public static class TwemproxyErrors
         Text: "The ring of a pool changes, and some keys are on shards where the proxies don't look for them.",
         Cause: "Such keys are written while a shard is ejected, or by clients that bypass the proxies. The change "
             + "would delete them, because moving them could overwrite newer values or bring back deleted keys.",
-        Remedy: "Save the keys that you need: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool. The "
+        Remedy: "Save the keys that you need: see docs/runbooks/delete-data.md#delete-misplaced-keys-of-a-pool. The "
             + "message has a code that allows the loss of the others.");
 
     public static readonly DiagnosticDescriptor ConflictingRecords = new(
@@ -51,7 +51,7 @@ public static class TwemproxyErrors
             + "expected.",
         Cause: "With a wrong record, valid keys would count as misplaced and could be lost.",
         Remedy: "Before you run up again, find out which shards have old files: see "
-            + "docs/reference/twemproxy.md#shards-with-old-files.");
+            + "docs/runbooks/volumes.md#shards-with-old-files.");
 
     public static readonly DiagnosticDescriptor AlreadySwitched = new(
         "RI3446",
@@ -65,7 +65,8 @@ public static class TwemproxyErrors
         Text: "The shards of a twemproxy pool disagree about how far a move of keys has got.",
         Cause: "A server came back from a crash without its record, or with an old one, so it isn't known which of two "
             + "copies of a key is valid.",
-        Remedy: "Find out which ring clients use: see docs/how-to/delete-data.md#delete-the-copies-of-a-ring-move. The "
+        Remedy: "Find out which ring clients use: see "
+            + "docs/runbooks/delete-data.md#delete-the-copies-of-a-ring-move. The "
             + "message has a code that allows the loss of the copies which clients don't use.");
 
     public static readonly DiagnosticDescriptor WritesTooFast = new(
@@ -131,5 +132,5 @@ public static class TwemproxyErrors
         Text: "A shard that joins a pool already has keys.",
         Cause: "Only an empty shard can join a pool.",
         Remedy: "Roll back, or find out where these keys come from: see "
-            + "docs/reference/twemproxy.md#shards-with-old-files.");
+            + "docs/runbooks/volumes.md#shards-with-old-files.");
 }

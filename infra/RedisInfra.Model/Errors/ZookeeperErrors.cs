@@ -16,12 +16,12 @@ public static class ZookeeperErrors
         Text: "The servers report several leaders or different configurations.",
         Cause: "Unless all servers form one ensemble, clients see different data.",
         Remedy: "Stop the clients, because each part accepts writes that the other lacks. Then compare the parts: see "
-            + "docs/reference/zookeeper.md#servers-with-old-files.");
+            + "docs/runbooks/volumes.md#servers-with-old-files.");
 
     public static readonly DiagnosticDescriptor FilesSetAside = new(
         "RI3607",
         Text: "A ZooKeeper server has set files aside, because they were damaged, incomplete or outdated.",
         Cause: "The server doesn't read these files any more, and they use space on its volumes.",
-        Remedy: "If files were damaged, check the disk. See docs/how-to/repair-data.md#files-that-were-set-aside.",
+        Remedy: "If files were damaged, check the disk. See docs/runbooks/volumes.md#files-that-were-set-aside.",
         Severity.Warning);
 }

@@ -83,7 +83,7 @@ public static class PodDeletion
             "Restarting the pod could lose keys.",
             cause: CauseOfRefusal(pod),
             remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
-                + "keys up instead, see docs/how-to/delete-data.md#delete-a-pod.");
+                + "keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
 
     private static string CauseOfRefusal(PodData pod)
     {

@@ -32,7 +32,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         {
             var keep = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
             return $"Leave the pod running, and don't drain its node. {keep}Save the data and repair the PVC as "
-                + "docs/how-to/deleted-pvc.md describes";
+                + "docs/runbooks/volumes.md#a-deleted-pvc describes";
         }
     }
 
@@ -61,7 +61,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         var refusal = HealthErrors.VolumeDeleted.At(
             subject, $"Pods have to restart, and wouldn't get {Amounts.Count(found.Count, "volume")} back:{rows}",
             remedy: $"Leave the pods running, and don't drain their nodes. {keep}Save the data and repair the PVCs "
-                + "as docs/how-to/deleted-pvc.md describes, then run up again.");
+                + "as docs/runbooks/volumes.md#a-deleted-pvc describes, then run up again.");
         return [refusal];
     }
 }

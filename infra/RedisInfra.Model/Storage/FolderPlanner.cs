@@ -142,7 +142,7 @@ public static class FolderPlanner
             "The existing volumes have the files of a larger ensemble, which can't elect a leader with only "
                 + $"{Amounts.Count(declared, "server")}.",
             remedy: $"No server was started. Declare {needed} servers, and run up. Scale in when the ensemble serves. "
-                + "If the other servers' volumes are gone, see docs/how-to/repair-data.md#lost-volumes.");
+                + "If the other servers' volumes are gone, see docs/runbooks/volumes.md#lost-volumes.");
 
     /// <summary>Folders with the same origin and the same kind of misfit get one message and one decision.</summary>
     private static List<MisfitGroup> GroupMisfits(

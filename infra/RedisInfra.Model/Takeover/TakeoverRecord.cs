@@ -66,7 +66,7 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     public static Diagnostic Lost(string where) => SharedErrors.RecordUnusable.At(
         where, "The servers have taken over a source, but the Secret with the takeover's record is missing.",
         cause: "The old servers can neither be checked nor started without that record.",
-        remedy: "See docs/how-to/take-over.md#a-lost-record.");
+        remedy: "See docs/runbooks/takeover.md#a-lost-record.");
 
     /// <summary>
     /// The next value of <see cref="Old"/>: the servers that were just found, and the servers whose fence an earlier

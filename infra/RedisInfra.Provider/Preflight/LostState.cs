@@ -74,8 +74,9 @@ internal static class LostState
                 + $"{Amounts.List(found.Keys.Select(address => address.DisplayName))}.",
                 remedy: "Nothing was changed. If only its Pulumi name or parent has changed, give it a Pulumi alias. "
                     + "Otherwise, use the stack and the backend that deployed it, or choose another name. "
-                    + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
-                    + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
+                    + "For another topology, follow "
+                    + "docs/how-to/take-over.md#change-the-topology. If its state is lost, follow "
+                    + $"docs/runbooks/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
                     + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");
         }
 
@@ -87,7 +88,7 @@ internal static class LostState
                 needs.Subject,
                 $"The deployment can't be adopted, because {copies.DisplayName} with its passwords is missing.",
                 remedy: "Nothing was changed. Restore that Secret or the state from a backup, or see "
-                    + "docs/how-to/lost-state.md#where-the-passwords-come-from.");
+                    + "docs/runbooks/lost-state.md#where-the-passwords-come-from.");
         }
 
         var sets = needs.Sizes.IsEmpty ? [] : await client.ListAsync<V1StatefulSet>(needs.OwnPods, cancellationToken);

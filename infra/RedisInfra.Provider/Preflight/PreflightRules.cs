@@ -46,7 +46,7 @@ internal static class PreflightRules
             yield return StorageErrors.ImmutableSetting.At(
                 subject, $"{argument} would change from {deployed} to {declared}.", cause,
                 remedy: $"Leave it at {deployed}, or declare another deployment with `takeover`: see "
-                    + $"docs/how-to/change-topology.md. {otherWay}.");
+                    + $"docs/how-to/take-over.md#change-the-topology. {otherWay}.");
         }
     }
 

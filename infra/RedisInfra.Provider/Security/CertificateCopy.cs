@@ -41,7 +41,7 @@ internal static class CertificateCopy
     {
         var stored = Document.Read<StoredCertificate>(copy).OrRefuse(
             settings.AddressOf("Secret", GeneratedValues.Role).DisplayName, "The copy of the certificate",
-            "restore this Secret from a backup, or see docs/how-to/lost-state.md#where-the-passwords-come-from")!;
+            "restore this Secret from a backup, or see docs/runbooks/lost-state.md#where-the-passwords-come-from")!;
         return stored.Outputs.ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value))
             .SetItem(Declared, new(stored.Declared));
     }

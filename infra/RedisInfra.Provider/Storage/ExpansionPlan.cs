@@ -63,7 +63,7 @@ internal sealed record ExpansionPlan(
                     inputs.Where, $"The size of \"{wanted.Name}\" changes from {was.Size} to {wanted.Size}.",
                     cause: "Volumes can't shrink.",
                     remedy: $"Leave it at {was.Size}, or declare another deployment with the smaller size and "
-                        + "`takeover`: see docs/how-to/change-topology.md.");
+                        + "`takeover`: see docs/how-to/take-over.md#change-the-topology.");
             }
 
             if (wanted.StorageClass != was.StorageClass && OtherClass(inputs, wanted, facts) is { } other)
@@ -74,7 +74,7 @@ internal sealed record ExpansionPlan(
                     + $"{FormatClass(wanted.StorageClass)}.",
                     cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
                     remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
-                        + "`takeover`: see docs/how-to/change-topology.md.");
+                        + "`takeover`: see docs/how-to/take-over.md#change-the-topology.");
             }
         }
     }

@@ -17,7 +17,8 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     : Resource<Components.DataImportCheck, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
     private const string UncheckedClientsRemedy =
-        "Correct that, or check the clients yourself before the switch: see docs/reference/takeover-clients.md.";
+        "Correct that, or check the clients yourself before the switch: see "
+        + "docs/reference/takeover-sources.md#clients.";
 
     private static readonly TimeSpan s_previewTimeout = TimeSpan.FromMinutes(2);
 

@@ -22,7 +22,7 @@ public partial class OperationsJourney(Journey.State state) : Journey(state)
 
     private IEnumerable<string> RedisTopologies => Topologies.Except(["zookeeper"]);
 
-    /// <summary>The steps of docs/how-to/lost-state.md.</summary>
+    /// <summary>The steps of docs/runbooks/lost-state.md.</summary>
     [Step]
     public async Task Up_StateIsLost_AdoptsTheDeploymentsAndChangesNothing()
     {

@@ -131,7 +131,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         await Set.WaitForSuccessorAsync(setMaster, TimeSpan.FromSeconds(30));
         await WritersOf("sessions").GoOnAsync(TimeSpan.FromMinutes(1), node.Name);
         await Task.WhenAll(Nodes.Select(other => other.HealAsync()));
-        var page = new Runbook(Project, "docs/how-to/lost-zone.md")
+        var page = new Runbook(Project, "docs/runbooks/dead-node.md", "The majority is lost")
         {
             Variables = { ["ZONE"] = node.Zone, ["NAME"] = "orders" },
         };
@@ -154,7 +154,10 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         var server = Assert.Single(await Standalone.PodsAsync());
         var source = (await Cluster.MastersAsync()).First(master => master.Node != server.Node);
         var node = NodeOf(source);
-        var page = new Runbook(Project, "docs/how-to/dead-node.md") { Variables = { ["NODE"] = node.Name } };
+        var page = new Runbook(Project, "docs/runbooks/dead-node.md", "A node is down")
+        {
+            Variables = { ["NODE"] = node.Name },
+        };
         var fault = await PrepareAsync(NodeFaultKind.Off, node);
         await BulkKeys.WriteAsync(Cluster);
 
@@ -175,7 +178,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
 
     private async Task UpgradeAsync(LabNodeFaults node)
     {
-        var page = new Runbook(Project, "docs/how-to/upgrade-nodes.md") { Variables = { ["NODE"] = node.Name } };
+        var page = new Runbook(Project, "docs/how-to/nodes.md") { Variables = { ["NODE"] = node.Name } };
         (await page.RunAsync(Status)).Succeeded();
         (await page.RunAsync("kubectl drain")).Succeeded();
         await WritersGoOnAsync();

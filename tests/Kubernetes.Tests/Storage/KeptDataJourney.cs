@@ -109,7 +109,7 @@ public sealed class KeptDataJourney(Journey.State state) : Journey(state)
         await flood.FailsNoWriteAsync(Project, "pool", 22121, until: Task.Delay(TimeSpan.FromSeconds(15)));
     }
 
-    /// <summary>Follows docs/how-to/deleted-pvc.md.</summary>
+    /// <summary>Follows docs/runbooks/volumes.md#a-deleted-pvc.</summary>
     [Step]
     public async Task Runbook_PvcsWereDeleted_SavesTheKeys()
     {

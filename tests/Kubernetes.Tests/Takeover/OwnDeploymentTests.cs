@@ -2,7 +2,7 @@ using static Kubernetes.Tests.Harness.SmallDeployment;
 
 namespace Kubernetes.Tests.Takeover;
 
-/// <summary>Deployments of one stack take each other over, as in docs/how-to/change-topology.md.</summary>
+/// <summary>Deployments of one stack take each other over: docs/how-to/take-over.md#change-the-topology.</summary>
 public sealed class OwnDeploymentTests : ProjectFixture
 {
     private const string Password = "the-password-of-the-clients";

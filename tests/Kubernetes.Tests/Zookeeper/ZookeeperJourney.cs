@@ -97,7 +97,7 @@ public sealed class ZookeeperJourney(Journey.State state) : Journey(state)
         // ZooKeeper deletes its old snapshots when it starts, which would disturb the copy.
         await Project.WaitForLogAsync(s_pods[2], "Purge task completed", "zookeeper");
 
-        // As docs/how-to/repair-data.md advises. The second gzip makes the files fit into an argument.
+        // As docs/runbooks/volumes.md advises. The second gzip makes the files fit into an argument.
         var copy = await ShellAsync(s_pods[2], "tar -czC / data/conf data/version-2 log/version-2 | gzip | base64 -w0");
         await ShellAsync(s_pods[1], $"echo {copy} | base64 -d | gunzip | tar -xzC /");
         await Project.DeletePodsAsync(s_pods[1]);

@@ -102,7 +102,7 @@ internal sealed class EnsembleDeployment : Deployment
         return size;
     }
 
-    /// <summary>The repairs in docs/reference/zookeeper.md and docs/how-to/repair-data.md.</summary>
+    /// <summary>The repairs in docs/runbooks/volumes.md#zookeeper.</summary>
     private int RestoreMajority(List<ZookeeperMember> servers, int size)
     {
         var newest = servers.Where(server => server is { HasPresentData: true, SavedConfiguration: not null })

@@ -24,7 +24,7 @@ public class DestructiveAdviceTests
         Assert.DoesNotContain(step, advice, StringComparison.OrdinalIgnoreCase);
         Assert.StartsWith("It isn't known whether", advice);
         Assert.Contains("cache-1", advice);
-        Assert.Contains("docs/how-to/delete-data.md#", advice);
+        Assert.Contains("docs/runbooks/delete-data.md#", advice);
     }
 
     [Theory]

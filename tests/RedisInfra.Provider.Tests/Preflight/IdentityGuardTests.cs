@@ -55,7 +55,7 @@ public sealed class IdentityGuardTests : IDisposable
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RunAsync(operation, state));
 
         Assert.Matches(
-            $"^RI4010 namespace \"prod\": .* {_own.Identity}.*{_other.Server}.* {_other.Identity}.*replaced-cluster.md",
+            $"^RI4010 namespace \"prod\": .* {_own.Identity}.*{_other.Server}.* {_other.Identity}.*was-replaced",
             refused.Message);
         Assert.Empty(_other.Requests);
     }

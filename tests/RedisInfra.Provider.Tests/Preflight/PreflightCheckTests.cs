@@ -255,7 +255,7 @@ public sealed class PreflightCheckTests
             Immutable(("Storage", "NFS wrong:/export")).WithSpec("nfs", uses));
 
         Assert.Equal(isRefused ? 1 : 0, failures.Count);
-        Assert.All(failures, failure => Assert.Matches("^RI4607 .*#moving-to-another-export", failure.Reason));
+        Assert.All(failures, failure => Assert.Matches("^RI4607 .*#move-to-another-export", failure.Reason));
     }
 
     private static ImmutableDictionary<string, PropertyValue> Immutable(params (string, string)[] entries) =>

@@ -225,7 +225,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             $"The declared ring doesn't find {Amounts.Count(misplaced, "key")} that the shards have.",
             cause: "No shard has a record of the ring with which they were written.",
             remedy: $"{TwemproxyErrors.KeysOfAnotherRing.Remedy} If the pool had the declared ring, these keys are "
-                + "misplaced: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool."));
+                + "misplaced: see docs/runbooks/delete-data.md#delete-misplaced-keys-of-a-pool."));
     }
 
     private async Task RefuseDisputedRingAsync(

@@ -63,7 +63,7 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
     public static Diagnostic LacksKeys(BackupFile file, long keys) => SharedErrors.FileDamaged.At(
         file.Name,
         $"The file has {Amounts.Count(keys)} of {Amounts.Count(file.Keys, "key")}.",
-        remedy: "Choose another backup: see docs/how-to/backups.md#when-a-test-fails.");
+        remedy: "Choose another backup: see docs/runbooks/backups.md#when-a-test-fails.");
 
     /// <summary>
     /// The finding for a file of a backup if nothing but damage explains the failure; otherwise null. A server logs the
@@ -80,7 +80,7 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
             "The data in the file is corrupt.",
             $"The server said: {Message.TrimEnd('.')}.",
             remedy: "Choose another backup, or remove the damaged key from a copy of the file: see "
-                + "docs/how-to/backups.md#when-a-test-fails.");
+                + "docs/runbooks/backups.md#when-a-test-fails.");
     }
 
     /// <param name="file">The file's name.</param>

@@ -45,7 +45,7 @@ internal static class MasterElection
         if (FindDataOfUnknownAge(running, best) is { } unknown)
         {
             return Hold($"no master answers, and {unknown.Host} may have the newest data, but can't read its terms: "
-                + "see \"If a member can't read its terms\" in docs/explanation/sentinel-failover.md");
+                + "see docs/runbooks/volumes.md#unreadable-terms");
         }
 
         if (best.Host != self.Host)

@@ -269,8 +269,8 @@ public static class MemberPlanner
         var mayCopyAnyway = master is not null && self.Contents == Contents.Nothing;
         if (input.Set.HasForeignTerm(self) && !mayCopyAnyway)
         {
-            return Hold("its files have a later term than the set, and are from another set: see \"If a member has the "
-                + "files of another set\" in docs/explanation/sentinel-failover.md");
+            return Hold("its files have a later term than the set, and are from another set: see "
+                + "docs/runbooks/volumes.md#files-of-another-set");
         }
 
         if (master is not null)
@@ -304,8 +304,8 @@ public static class MemberPlanner
 
         if (WouldLoseData(self, master, input.Set.LatestTerm))
         {
-            var reason = $"it doesn't copy {master.Host}, which is empty. To keep the data here, see \"If the newest "
-                + "data was missing\" in docs/explanation/sentinel-failover.md";
+            var reason = $"it doesn't copy {master.Host}, which is empty. To keep the data here, see "
+                + "docs/runbooks/volumes.md#the-master-is-empty";
             var isAtRisk = self.HasJoined || self.Upstream == master.Host;
             return isAtRisk ? new(MemberStep.Detach, reason) : Hold(reason);
         }

@@ -11,7 +11,7 @@ public static class DamagePlanner
     /// </summary>
     public const int MaxDamagedCopies = 3;
 
-    private const string Guide = "docs/how-to/repair-data.md#zookeeper";
+    private const string Guide = "docs/runbooks/volumes.md#zookeeper";
 
     /// <summary>Why a repair that the user has asked for changes nothing; null if it may be done.</summary>
     /// <param name="input">A new observation, with which the server waits.</param>

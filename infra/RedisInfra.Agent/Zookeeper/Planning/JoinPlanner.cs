@@ -9,7 +9,7 @@ namespace RedisInfra.Agent.Zookeeper.Planning;
 /// </summary>
 public static class JoinPlanner
 {
-    private const string Guide = "docs/reference/zookeeper.md#servers-with-old-files";
+    private const string Guide = "docs/runbooks/volumes.md#servers-with-old-files";
     private const string ServerPrefix = "server.";
 
     public static JoinDecision Next(JoinInput input)

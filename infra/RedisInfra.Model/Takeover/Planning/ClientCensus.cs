@@ -5,7 +5,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover.Planning;
 
-/// <summary>Finds out who is behind the connections of a source: docs/reference/takeover-clients.md.</summary>
+/// <summary>Finds out who is behind the connections of a source: docs/reference/takeover-sources.md#clients.</summary>
 /// <param name="Directory">The pods and Services in the namespace of the source.</param>
 /// <param name="Aliases">The declared aliases.</param>
 /// <param name="Pods">The pods of all namespaces that could be read.</param>

@@ -2,7 +2,7 @@ using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover.Planning;
 
-/// <summary>The clients that a switch would cut off: docs/reference/takeover-clients.md.</summary>
+/// <summary>The clients that a switch would cut off: docs/reference/takeover-sources.md#clients.</summary>
 internal sealed class ClientReport
 {
     /// <summary>What is certain to happen, each as a clause. It needs allowClientChanges.</summary>

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Takeover.Planning;
 
 /// <summary>
 /// Decides which workloads a takeover stops after the switch: those that run nothing but the source.
-/// See docs/explanation/takeover.md#the-old-pods.
+/// See docs/runbooks/takeover.md#the-old-pods.
 /// </summary>
 /// <param name="servers">The servers of the source that have answered, with their settings.</param>
 /// <param name="switched">The names of the Services that are switched in the source's namespace.</param>

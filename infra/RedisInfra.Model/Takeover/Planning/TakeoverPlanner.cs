@@ -175,7 +175,8 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         {
             yield return TakeoverErrors.SourceUnusable.At(
                 Target.Name, $"{old.Location} has {old.Program}, and a takeover needs Redis 6.2 or newer.",
-                remedy: "Update the source first, or restore its RDB file: see docs/how-to/restore.md.");
+                remedy: "Update the source first, or restore its RDB file: see "
+                    + "docs/how-to/restore.md#plain-rdb-files.");
         }
         else if (survey.Blocked.Except(survey.BlockedForSwitch).ToList() is [_, ..] blocked)
         {

@@ -9,5 +9,5 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 public sealed record RingMoveMarker(string Fingerprint, RingMovePhase Phase, string Id) : IDocument
 {
     /// <summary>What to do about a shard whose record of a ring or of a move is unreadable.</summary>
-    public const string WayOut = "see docs/reference/twemproxy.md#shards-with-old-files";
+    public const string WayOut = "see docs/runbooks/volumes.md#shards-with-old-files";
 }

@@ -15,12 +15,15 @@ public sealed class BackupKeyTests
     private static readonly BackupSettings s_settings =
         new("shop/orders", BackupTopology.Standalone, [], "redis:8", "target", new(Last: 1)) { ClusterIdentity = "a" };
 
-    /// <summary>The expected value is from the openssl command in docs/reference/backups.md.</summary>
+    /// <summary>
+    /// The expected value is from <c>openssl kdf -binary -keylen 32 -kdfopt digest:SHA256 -kdfopt iter:600000
+    /// -kdfopt salt:'redisinfra backup signature 1' -kdfopt pass:the-key PBKDF2 | sha256sum | cut -c1-16</c>.
+    /// </summary>
     [Theory]
     [InlineData("the-key")]
     [InlineData("the-key\r\n")]
     [InlineData("\uFEFFthe-key\n")]
-    public void Fingerprint_OfAKeyInAFile_IsAsDocumented(string content)
+    public void Fingerprint_OfAKeyInAFile_MatchesOpenSsl(string content)
     {
         using var file = new MemoryStream(Encoding.UTF8.GetBytes(content));
 
