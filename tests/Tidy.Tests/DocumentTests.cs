@@ -1,10 +1,14 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Tidy.Tests;
 
 /// <summary>What documents say about files and tests is true.</summary>
 public class DocumentTests
 {
+    private const string PagePattern = @"(?<![\w/])(?<path>docs/[\w/-]+\.md)(#(?<anchor>[\w-]+))?";
+
     private static IEnumerable<SourceFile> Documents =>
         SourceTree.Files.In("docs").Where(f => f.Path.EndsWith(".md", StringComparison.Ordinal));
 
@@ -39,17 +43,26 @@ public class DocumentTests
         let target = link.Groups["path"].Length == 0
             ? page
             : Path.Combine(Path.GetDirectoryName(page)!, link.Groups["path"].Value)
-        where !Path.Exists(target)
-            || (link.Groups["anchor"].Success && !Anchors(target).Contains(link.Groups["anchor"].Value))
+        where !Exists(target, link.Groups["anchor"])
         select $"{file.Path}: {link.Value[1..]}");
 
     /// <summary>Messages send users there.</summary>
     [Fact]
-    public void Page_NamedInASource_Exists() => Findings.None(
-        from file in SourceTree.CSharp
-        from Match name in Regex.Matches(file.Text, @"\bdocs/[\w/-]+\.md")
-        where Documents.All(document => document.Path != name.Value)
+    public void Page_NamedInASource_ExistsWithItsHeading() => Findings.None(
+        from file in SourceTree.Files
+        from Match name in Regex.Matches(file.Text, PagePattern)
+        let page = Path.Combine(SourceTree.Root, name.Groups["path"].Value)
+        where !Exists(page, name.Groups["anchor"])
         select $"{file.Path}: {name.Value}");
+
+    /// <summary>Users of a release have no folder docs. A remedy links its pages by itself.</summary>
+    [Fact]
+    public void Page_NamedInAMessage_BecomesALink() => Findings.None(
+        from file in SourceTree.CSharp.In("components", "infra", "stacks")
+        from token in file.Syntax.DescendantTokens()
+        where Regex.IsMatch(token.ValueText, PagePattern)
+        where !token.Parent!.Ancestors().Any(LinksPages)
+        select $"{file.Path}: pass {token.Text} to Docs.Link");
 
     [Fact]
     public void Page_Always_IsInTheIndex()
@@ -60,6 +73,16 @@ public class DocumentTests
             where !index.Text.Contains($"]({page.Path["docs/".Length..]})", StringComparison.Ordinal)
             select page.Path);
     }
+
+    private static bool Exists(string path, Group anchor) =>
+        Path.Exists(path) && (!anchor.Success || Anchors(path).Contains(anchor.Value));
+
+    private static bool LinksPages(SyntaxNode node) => node switch
+    {
+        ArgumentSyntax argument => argument.NameColon?.Name.ToString() is "remedy" or "Remedy",
+        InvocationExpressionSyntax call => call.Expression.ToString() == "Docs.Link",
+        _ => false,
+    };
 
     /// <summary>As GitHub makes them of headings.</summary>
     private static IEnumerable<string> Anchors(string page) =>

@@ -99,7 +99,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
     private void RefusePrevious(string text) => violations.Add(
         ArgumentErrors.Conflict, "PreviousPassword", text, "A user can't have a password and none at the same time.",
         "Leave `PreviousPassword` out. To change the password without a gap, see "
-        + "docs/how-to/secure.md#short-or-empty-passwords.");
+        + Docs.Link("docs/how-to/secure.md#short-or-empty-passwords."));
 
     private void Check(string field, string value, bool isInUse)
     {

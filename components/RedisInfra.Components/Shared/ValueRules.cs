@@ -50,7 +50,7 @@ internal static class ValueRules
             violations.AddMalformed(
                 field, word, $"the code of a change or \"{Consent.Always}\"",
                 "Remove this value, and run a preview. If the change would lose data, the refusal names its code. See "
-                + "docs/reference/changes.md#allow-a-change.");
+                + Docs.Link("docs/reference/changes.md#allow-a-change."));
         }
     }
 

@@ -7,6 +7,7 @@ using RedisInfra.Agent.Security.Planning;
 using RedisInfra.Agent.Zookeeper.Planning;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent.Zookeeper;
@@ -227,7 +228,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         _files.SetDamagedFilesAside(knownDamage);
         return FinishRepair(
             $"discarded. The damaged files are in {_files.ListFoldersSetAside()}. The server copies the data when the "
-            + "others have a leader. If they can't elect one, see docs/runbooks/volumes.md#lost-volumes");
+            + Docs.Link("others have a leader. If they can't elect one, see docs/runbooks/volumes.md#lost-volumes"));
     }
 
     private AgentReply FinishRepair(string outcome)

@@ -18,7 +18,7 @@ internal static class OriginNotes
         foreach (var same in rows.Where(row => row.ForeignBecause is not null).GroupBy(row => row.ForeignBecause))
         {
             yield return $"{Amounts.Count(same.Count(), "backup")} {same.Key}, which retention never deletes "
-                + "(see docs/runbooks/backups.md#foreign-backups):";
+                + Docs.Link("(see docs/runbooks/backups.md#foreign-backups):");
             foreach (var row in same)
                 yield return $"  {row.Id}";
         }

@@ -28,7 +28,7 @@ internal static class SummaryText
             .SelectMany(deployment => deployment.Gaps ?? [], (deployment, gap) => (Gap: gap, deployment.Name))
             .ToLookup(entry => entry.Gap, entry => entry.Name);
         if (namesByGap.Count > 0)
-            yield return "Missing for production (docs/how-to/production-checklist.md):";
+            yield return Docs.Link("Missing for production (docs/how-to/production-checklist.md):");
         foreach (var names in namesByGap)
         {
             var line = $"  {names.Key.Item,-10}  {names.Key.Risk}";

@@ -77,11 +77,11 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Services.Count == 0)
             yield return "Name the Services of the clients as serviceAliases, or give the clients a new address.";
         if (Source.Ring is not null)
-            yield return "Set the image of the proxies: docs/reference/topologies.md#twemproxy.";
+            yield return Docs.Link("Set the image of the proxies: docs/reference/topologies.md#twemproxy.");
         if (Request.User is { } user)
             yield return $"The deployment needs the password of the clients, and its takeover the password of {user}.";
         if (Request.Tls)
-            yield return "Declare TLS with a certificate that the clients trust: docs/how-to/secure.md#tls.";
+            yield return Docs.Link("Declare TLS with a certificate that the clients trust: docs/how-to/secure.md#tls.");
         if (Request is { Tls: true, TlsSecret: null })
             yield return "Unless the system trusts the old CA, set takeover.tlsSecretName to a Secret with its ca.crt.";
         if (Survey.NeededModules.ToList() is [_, ..] modules)

@@ -4,6 +4,7 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover.Leftovers;
 using RedisInfra.Model.Takeover.Releases;
 using RedisInfra.Model.Takeover.Sources;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Takeover;
 
@@ -55,7 +56,7 @@ internal sealed record SourceOrigin(IReadOnlyList<ReleaseContents> Releases, IRe
             yield return contents.Description;
         foreach (var controller in Controllers)
             yield return $"{controller} manages the servers.";
-        yield return "The steps (docs/how-to/take-over.md):";
+        yield return Docs.Link("The steps (docs/how-to/take-over.md):");
         foreach (var (index, step) in preparations.Concat(Steps(name)).Index())
             yield return $"{index + 1}. {step}";
     }
@@ -64,12 +65,12 @@ internal sealed record SourceOrigin(IReadOnlyList<ReleaseContents> Releases, IRe
     {
         yield return "Run `redisinfra up`. It rehearses, and changes nothing for clients.";
         if (Controllers.Count > 0)
-            yield return "Stop the controller from reverting the switch: see docs/reference/takeover-sources.md.";
+            yield return Docs.Link("Keep the controller from undoing the switch: docs/reference/takeover-sources.md.");
         yield return "Remove the setting rehearse, and run `redisinfra up`. It switches the clients.";
         if (Controllers.Count > 0)
         {
             yield return "Take Redis out of the place where it is declared: see "
-                + "docs/runbooks/delete-data.md#remove-the-old-servers-of-a-takeover.";
+                + Docs.Link("docs/runbooks/delete-data.md#remove-the-old-servers-of-a-takeover.");
         }
         else
         {

@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Diagnostics;
+
 namespace RedisInfra.Contract.Errors;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace RedisInfra.Contract.Errors;
 /// </summary>
 public static class AgentAdvice
 {
-    internal const string Guide = "docs/runbooks/delete-data.md";
+    internal static string Guide => Docs.Link("docs/runbooks/delete-data.md");
 
     /// <summary>Advice for a member whose volume is in the way, without evidence that its data isn't needed.</summary>
     /// <param name="member">The member, or a phrase for several.</param>
@@ -60,7 +62,7 @@ public static class AgentAdvice
     /// <summary>Offers to make room in a full backup storage.</summary>
     public static string DeleteBackups() =>
         "To accept the loss of older backups instead, lower the numbers in backups.keep, or use redisinfra backup "
-        + "delete: see docs/runbooks/backups.md#when-the-target-is-full";
+        + Docs.Link("delete: see docs/runbooks/backups.md#when-the-target-is-full");
 
     /// <summary>Offers to start a server without its damaged files, which stay on its volume.</summary>
     /// <param name="pod">The server's pod.</param>

@@ -14,7 +14,7 @@ namespace RedisInfra.Model.Errors;
 /// </remarks>
 public static class DestructiveAdvice
 {
-    private const string Guide = AgentAdvice.Guide;
+    private static string Guide => AgentAdvice.Guide;
 
     /// <summary>Advice for a server whose keys are in the way.</summary>
     /// <param name="server">The server, or a phrase for several: "these servers".</param>
@@ -149,7 +149,7 @@ public static class DestructiveAdvice
     public static string AbandonFiles(string pod) =>
         $"If the disk can be recovered, bring the node back. To accept the loss of all data that only {pod} has, run "
         + $"`redisinfra replace-node NODE --accept-data-loss {pod}`. A backup can then be restored: see "
-        + "docs/how-to/restore.md";
+        + Docs.Link("docs/how-to/restore.md");
 
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>
@@ -166,7 +166,7 @@ public static class DestructiveAdvice
     /// <param name="command">The command of Helm, with the word CHART in place of the chart.</param>
     public static string DisableSubchart(string command) =>
         "Check that the application keeps the address and the password of Redis without the subchart: see "
-        + $"docs/reference/takeover-sources.md#a-subchart. Then run `{command}`, with your chart as CHART. "
+        + Docs.Link($"docs/reference/takeover-sources.md#a-subchart. Then run `{command}`, with your chart as CHART. ")
         + "That deletes the old servers, and ends the way back";
 
     /// <summary>Offers to take servers that a takeover has replaced out of an application's chart.</summary>
@@ -179,7 +179,7 @@ public static class DestructiveAdvice
     public static string ChangeExport() =>
         "To use another export, or a new address of the NFS server, destroy the deployment or remove the pool, and "
         + "then declare it with the new values. That keeps all files, but loses the keys of servers without "
-        + "persistence: see docs/reference/storage.md#move-to-another-export";
+        + Docs.Link("persistence: see docs/reference/storage.md#move-to-another-export");
 
     /// <summary>Offers the two ways to start on a data folder that doesn't fit. Neither deletes a file.</summary>
     /// <param name="loss">What the servers lack if they start without the files, as a noun phrase.</param>
@@ -194,7 +194,7 @@ public static class DestructiveAdvice
     /// <param name="code">The code that lets the servers start without the files.</param>
     public static string Discard(string loss, string code) =>
         $"To start without {loss}, add {code} to allowDataLoss: the files are then moved into a subfolder. See "
-        + "docs/runbooks/volumes.md#volumes-that-already-have-data";
+        + Docs.Link("docs/runbooks/volumes.md#volumes-that-already-have-data");
 
     private static string Choose(Evidence evidence, string step, string otherwise) =>
         evidence.Observation is { } observation ? $"{step}. That is safe, because {observation}" : otherwise;

@@ -78,7 +78,7 @@ internal static class MemoryRules
         if (ForgoesGuardedShare(declared))
         {
             remedy += " The default maxmemory is this low because these servers don't rely on the memory guard: see "
-                + "docs/explanation/memory.md#shares.";
+                + Docs.Link("docs/explanation/memory.md#shares.");
         }
 
         if (full.Any(load => EvictableKeys(declared, load) < ExcessKeys(load, room)))

@@ -32,7 +32,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         {
             var keep = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
             return $"Leave the pod running, and don't drain its node. {keep}Save the data and repair the PVC as "
-                + "docs/runbooks/volumes.md#a-deleted-pvc describes";
+                + Docs.Link("docs/runbooks/volumes.md#a-deleted-pvc describes");
         }
     }
 

@@ -3,6 +3,7 @@ using Pulumi.Experimental;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Security;
 
@@ -41,7 +42,8 @@ internal static class CertificateCopy
     {
         var stored = Document.Read<StoredCertificate>(copy).OrRefuse(
             settings.AddressOf("Secret", GeneratedValues.Role).DisplayName, "The copy of the certificate",
-            "restore this Secret from a backup, or see docs/runbooks/lost-state.md#where-the-passwords-come-from")!;
+            "restore this Secret from a backup, or see "
+                + Docs.Link("docs/runbooks/lost-state.md#where-the-passwords-come-from"))!;
         return stored.Outputs.ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value))
             .SetItem(Declared, new(stored.Declared));
     }

@@ -83,7 +83,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     private Task WarnOfEmptyPvcAsync(Urn urn, ServerPvc inputs) => log.WarnAsync(
         urn, EffectKind.DataLoss,
         $"PVC {inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
-        + "kept and reserved for it: see docs/runbooks/volumes.md#a-deleted-pvc");
+        + Docs.Link("kept and reserved for it: see docs/runbooks/volumes.md#a-deleted-pvc"));
 
     /// <summary>
     /// Whether the server's workload still exists. A destroy deletes the workload first, so if it exists, only this

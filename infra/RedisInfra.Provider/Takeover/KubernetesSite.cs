@@ -74,7 +74,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         var text = secret is null ? null : secret.SecretText(Entry) ?? "";
         return Document.Read<TakeoverRecord>(text).OrRefuse(
             $"Secret {SecretRef.Namespace}/{SecretRef.Name}", "The takeover's record",
-            "see docs/runbooks/takeover.md#a-lost-record, because the old servers may still refuse writes");
+            Docs.Link("see docs/runbooks/takeover.md#a-lost-record, because the old servers may still refuse writes"));
     });
 
     public Task WriteAsync(TakeoverRecord? record, CancellationToken cancellationToken) => CallApiAsync(async () =>

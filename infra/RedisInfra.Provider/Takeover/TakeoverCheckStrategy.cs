@@ -16,9 +16,9 @@ namespace RedisInfra.Provider.Takeover;
 internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImportCheck, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
-    private const string UncheckedClientsRemedy =
+    private static string UncheckedClientsRemedy =>
         "Correct that, or check the clients yourself before the switch: see "
-        + "docs/reference/takeover-sources.md#clients.";
+        + Docs.Link("docs/reference/takeover-sources.md#clients.");
 
     private static readonly TimeSpan s_previewTimeout = TimeSpan.FromMinutes(2);
 

@@ -13,6 +13,9 @@ namespace RedisInfra.Redis.Diagnostics;
 public sealed record Diagnostic(
     string Code, string Where, string Text, string Cause, string Remedy, Severity Severity = Severity.Error)
 {
+    /// <summary>What to do, with a link to each page that it names.</summary>
+    public string Remedy { get; init => field = Docs.Link(value); } = Docs.Link(Remedy);
+
     /// <summary>
     /// The path of the argument or key at fault, if there is one: <c>Pools["a"].Port</c> in a component,
     /// <c>redis-infra:redis.orders.shards</c> in a stack file. The message shows it after <see cref="Where"/>.

@@ -56,7 +56,7 @@ public static class ForeignBackups
             "no backup with this deployment's key and from its Kubernetes cluster has passed a test", TestFirst);
         var doubt = FindPossibleHold(stored, settings, chosen) ?? FindMissingKeys(chosen, tested);
         if (doubt is not null)
-            throw Refusal(doubt, $"{TestFirst} See docs/runbooks/backups.md#foreign-backups.");
+            throw Refusal(doubt, Docs.Link($"{TestFirst} See docs/runbooks/backups.md#foreign-backups."));
         return chosen.ConvertAll(backup => backup.Id);
 
         DiagnosticException Refusal(string why, string remedy) => new(

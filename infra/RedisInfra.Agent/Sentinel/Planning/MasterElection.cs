@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Sentinel;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.Sentinel.Planning.MemberDecision;
 
 namespace RedisInfra.Agent.Sentinel.Planning;
@@ -45,7 +46,7 @@ internal static class MasterElection
         if (FindDataOfUnknownAge(running, best) is { } unknown)
         {
             return Hold($"no master answers, and {unknown.Host} may have the newest data, but can't read its terms: "
-                + "see docs/runbooks/volumes.md#unreadable-terms");
+                + Docs.Link("see docs/runbooks/volumes.md#unreadable-terms"));
         }
 
         if (best.Host != self.Host)

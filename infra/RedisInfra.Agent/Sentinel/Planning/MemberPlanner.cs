@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Sentinel;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.Sentinel.Planning.MemberDecision;
 
 namespace RedisInfra.Agent.Sentinel.Planning;
@@ -270,7 +271,7 @@ public static class MemberPlanner
         if (input.Set.HasForeignTerm(self) && !mayCopyAnyway)
         {
             return Hold("its files have a later term than the set, and are from another set: see "
-                + "docs/runbooks/volumes.md#files-of-another-set");
+                + Docs.Link("docs/runbooks/volumes.md#files-of-another-set"));
         }
 
         if (master is not null)
@@ -305,7 +306,7 @@ public static class MemberPlanner
         if (WouldLoseData(self, master, input.Set.LatestTerm))
         {
             var reason = $"it doesn't copy {master.Host}, which is empty. To keep the data here, see "
-                + "docs/runbooks/volumes.md#the-master-is-empty";
+                + Docs.Link("docs/runbooks/volumes.md#the-master-is-empty");
             var isAtRisk = self.HasJoined || self.Upstream == master.Host;
             return isAtRisk ? new(MemberStep.Detach, reason) : Hold(reason);
         }

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Zookeeper.Planning;
 
@@ -11,7 +12,7 @@ public static class DamagePlanner
     /// </summary>
     public const int MaxDamagedCopies = 3;
 
-    private const string Guide = "docs/runbooks/volumes.md#zookeeper";
+    private static string Guide => Docs.Link("docs/runbooks/volumes.md#zookeeper");
 
     /// <summary>Why a repair that the user has asked for changes nothing; null if it may be done.</summary>
     /// <param name="input">A new observation, with which the server waits.</param>

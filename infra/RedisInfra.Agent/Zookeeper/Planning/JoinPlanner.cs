@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Contract.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Zookeeper.Planning;
 
@@ -9,7 +10,7 @@ namespace RedisInfra.Agent.Zookeeper.Planning;
 /// </summary>
 public static class JoinPlanner
 {
-    private const string Guide = "docs/runbooks/volumes.md#servers-with-old-files";
+    private static string Guide => Docs.Link("docs/runbooks/volumes.md#servers-with-old-files");
     private const string ServerPrefix = "server.";
 
     public static JoinDecision Next(JoinInput input)

@@ -84,7 +84,7 @@ public sealed record ReleaseContents(HelmRelease Release, IReadOnlyList<ObjectNa
     {
         ReleaseKind.OnlyRedis or ReleaseKind.NoRedis => null,
         ReleaseKind.Unknown => $"Check the release with `helm -n {Release.Namespace} get manifest {Release.Name}`: see "
-            + "docs/runbooks/delete-data.md#retire-a-helm-release.",
+            + Docs.Link("docs/runbooks/delete-data.md#retire-a-helm-release."),
         ReleaseKind.Subchart when EnablingValue is { } value =>
             $"{DestructiveAdvice.DisableSubchart(UpgradeCommand(value))}.",
         _ => $"{DestructiveAdvice.RemoveRedisFromChart(Release.Name)}.",

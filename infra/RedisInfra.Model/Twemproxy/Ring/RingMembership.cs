@@ -13,7 +13,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 public sealed class RingMembership
 {
     /// <summary>The page that explains how to find and repair shards with old files.</summary>
-    public const string Guide = "docs/runbooks/volumes.md#shards-with-old-files";
+    public static string Guide => Docs.Link("docs/runbooks/volumes.md#shards-with-old-files");
 
     private const string RollBack = "To roll back, declare the previous number of shards, and run up.";
 

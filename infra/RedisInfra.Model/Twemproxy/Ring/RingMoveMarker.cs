@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Documents;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 
@@ -9,5 +10,5 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 public sealed record RingMoveMarker(string Fingerprint, RingMovePhase Phase, string Id) : IDocument
 {
     /// <summary>What to do about a shard whose record of a ring or of a move is unreadable.</summary>
-    public const string WayOut = "see docs/runbooks/volumes.md#shards-with-old-files";
+    public static string WayOut => Docs.Link("see docs/runbooks/volumes.md#shards-with-old-files");
 }
