@@ -50,21 +50,21 @@ internal static partial class ErrorPage
         var text = new StringBuilder(page[..page.IndexOf(Marker, StringComparison.Ordinal)]).Append($"{Marker}\n");
         foreach (var range in Errors.Select(error => error.Descriptor).GroupBy(error => error.Code[..3]))
         {
-            text.Append($"\n## {range.Key}xxx: {s_ranges[range.Key]}\n\n");
-            text.Append("| code | what happened, and why | what to do |\n|---|---|---|\n");
+            text.Append($"\n## {range.Key}xxx: {s_ranges[range.Key]}\n");
             foreach (var error in range)
             {
                 var warning = error.Severity == Severity.Warning ? "Warning: " : "";
                 var problem = $"{warning}{error.Text} {error.Cause}".TrimEnd();
-                text.Append($"| {error.Code} | {Cell(problem)} | {Cell(error.Remedy)} |\n");
+                // With a heading of its own, a search of the site leads straight to the code.
+                text.Append($"\n### {error.Code}\n\n{WithLinks($"{problem} {error.Remedy}".TrimEnd())}\n");
             }
         }
 
         return text.ToString();
     }
 
-    private static string Cell(string sentences) => PageOfTheDocs().Replace(
-        sentences.Replace("|", "\\|"), page => $"[{page.Groups["name"]}](../{page.Groups["path"]})");
+    private static string WithLinks(string sentences) => PageOfTheDocs().Replace(
+        sentences, page => $"[{page.Groups["name"]}](../{page.Groups["path"]})");
 
     [GeneratedRegex(@"\bdocs/(?<path>([\w-]+/)*(?<name>[\w-]+\.md)(#[\w-]+)?)")]
     private static partial Regex PageOfTheDocs();
