@@ -41,7 +41,7 @@ public sealed class DocumentedCodeTests
         var findings = Compiler.Create(OutputKind.DynamicallyLinkedLibrary, sources).GetDiagnostics()
             .Where(finding => finding.Severity == DiagnosticSeverity.Error).ToList();
 
-        Assert.True(sources.Length > 10, "no blocks were found");
+        Assert.Contains(sources, source => source.Contains("\"quick-start\""));
         Assert.True(findings.Count == 0, string.Join('\n', findings));
     }
 
