@@ -1,4 +1,4 @@
-# Publishes the packages, the provider and the image of twemproxy for a tag such as v1.2.3: docs/how-to/release.md.
+# Publishes the packages, the provider, the image of twemproxy and the site for a tag such as v1.2.3: docs/release.md.
 # Started by hand, the workflow is a dry run, which does everything except publishing.
 name: Release
 on:
@@ -13,6 +13,8 @@ defaults:
 env:
   # A dry run must be newer than the release from which it upgrades.
   TAG: ${{ github.ref_type == 'tag' && github.ref_name || 'v1.999.0-alpha.1' }}
+  SITE_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}
+  REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
 jobs:
   test:
     uses: ./.github/workflows/test.yml
@@ -42,7 +44,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      # Another compiler gives the agent other bytes, which restarts all pods: docs/how-to/release.md#dependencies.
+      # Another compiler gives the agent other bytes, which restarts all pods: docs/release.md#dependencies.
       # The SDK has its own folder, because global.json would prefer a newer SDK of the runner.
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
@@ -54,7 +56,7 @@ jobs:
       - name: Build the packages and the provider
         run: |
           .ci/release release -p:Version="${TAG#v}" \
-            -p:RepositoryUrl="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            -p:RepositoryUrl="$REPOSITORY_URL" -p:SiteUrl="$SITE_URL" \
             -p:PluginServer="github://api.github.com/$GITHUB_REPOSITORY"
       - name: Write the SBOM
         working-directory: .ci/dependencies
@@ -66,7 +68,7 @@ jobs:
       - name: Build the image of twemproxy
         run: |
           docker build --tag localhost/twemproxy:smoke \
-            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" infra/images/twemproxy
+            --label "org.opencontainers.image.source=$REPOSITORY_URL" infra/images/twemproxy
           docker run --rm localhost/twemproxy:smoke sh -c 'nutcracker --version && haproxy -v'
           docker save --output release/twemproxy.tar localhost/twemproxy:smoke
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -74,6 +76,24 @@ jobs:
           name: release
           path: release
           overwrite: true
+
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          environment-file: .ci/site/environment.yml
+      - run: micromamba run --name site mkdocs build --config-file .ci/site/mkdocs.yml
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: .ci/site/bin
+          retention-days: 30 # as long as the release may wait for its approval
 
   # Uses the files that will be published, with the official Pulumi and the real images.
   smoke:
@@ -149,7 +169,7 @@ jobs:
   # what is missing, and keeps what is already published.
   publish:
     if: github.event_name == 'push'
-    needs: [test, smoke]
+    needs: [test, site, smoke]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -226,3 +246,14 @@ jobs:
         env:
           REGISTRY: ${{ vars.IMAGE_REGISTRY }}
           TOKEN: ${{ github.token }}
+
+  publish-site:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    environment: github-pages
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

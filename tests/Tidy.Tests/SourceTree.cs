@@ -4,7 +4,7 @@ namespace Tidy.Tests;
 internal static class SourceTree
 {
     private static readonly string[] s_skippedFolders =
-        [".git", "bin", "obj", ".pulumi", ".vs", ".idea", ".vscode", "TestResults"];
+        [".git", "bin", "obj", ".pulumi", ".vs", ".idea", ".vscode", "TestResults", "__pycache__"];
 
     public static string Root { get; } = FindRoot();
 
