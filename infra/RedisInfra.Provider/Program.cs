@@ -1,3 +1,4 @@
+using RedisInfra.Components;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
@@ -7,4 +8,4 @@ using var stop = new CancellationTokenSource();
 await using var watch = EngineWatch.Start(args, stop, TimeProvider.System);
 var environment = ProviderEnvironment.System(stop.Token);
 await Pulumi.Experimental.Provider.Provider.Serve(
-    args, ProviderRelease.Version, engine => new RedisInfraProvider(engine, environment), stop.Token);
+    args, PackageRelease.Version, engine => new RedisInfraProvider(engine, environment), stop.Token);

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Components;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Construction;
@@ -75,7 +76,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     }
 
     public override Task<GetSchemaResponse> GetSchema(GetSchemaRequest request, CancellationToken cancellationToken) =>
-        Task.FromResult(new GetSchemaResponse { Schema = PackageSchema.Write(ProviderRelease.DownloadUrl) });
+        Task.FromResult(new GetSchemaResponse { Schema = PackageSchema.Write(PackageRelease.DownloadUrl) });
 
     public override Task<ConstructResponse> Construct(ConstructRequest request, CancellationToken cancellationToken) =>
         ComponentFactory.ConstructAsync(request);

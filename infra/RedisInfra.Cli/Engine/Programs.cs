@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
-using RedisInfra.Provider.Shared;
+using RedisInfra.Components;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -20,7 +20,7 @@ internal static class Programs
     private static readonly (string Kind, string Name, string Version)[] s_plugins =
     [
         ("language", "dotnet", "0.1.0"), ("resource", "kubernetes", "4.32.0"), ("resource", "random", "4.21.1"),
-        ("resource", "redisinfra", ProviderRelease.Version),
+        ("resource", "redisinfra", PackageRelease.Version),
     ];
 
     /// <summary>

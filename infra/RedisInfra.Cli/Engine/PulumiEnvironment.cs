@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
-using RedisInfra.Provider.Shared;
+using RedisInfra.Components;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -25,7 +25,7 @@ internal static class PulumiEnvironment
         var path = (Variable("PATH") ?? "").Split(Path.PathSeparator);
         List<string> neededFolders = [Path.GetDirectoryName(cli)!];
         // Pulumi prefers a provider on the PATH to the version that the program asks for, and warns about that.
-        var downloadsProvider = !project.RunsOwnProgram && ProviderRelease.DownloadUrl is not null;
+        var downloadsProvider = !project.RunsOwnProgram && PackageRelease.DownloadUrl is not null;
         if (!downloadsProvider)
             neededFolders.Insert(0, Programs.PrepareCommands());
         var variables = new Dictionary<string, string>

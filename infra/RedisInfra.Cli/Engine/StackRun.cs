@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
+using RedisInfra.Components;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -41,7 +42,7 @@ internal sealed class StackRun : IDisposable
             _stack = stack with { Cli = stack.Cli with { Folder = _copies.FullName } };
         }
 
-        SetVariable(ProviderRelease.ToolVariable, ProviderRelease.Version);
+        SetVariable(ProviderRelease.ToolVariable, PackageRelease.Version);
         _cleanupLock = TryTakeCleanupLock(stack);
     }
 

@@ -3,7 +3,6 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using Pulumi;
 using RedisInfra.Components;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Provider.Construction;
@@ -54,7 +53,7 @@ internal sealed class PackageSchema
             ["name"] = "redisinfra",
             // Without a namespace, generated SDKs are named like Pulumi's own packages: @pulumi/redisinfra.
             ["namespace"] = "redisinfra",
-            ["version"] = ProviderRelease.Version,
+            ["version"] = PackageRelease.Version,
             ["description"] = "Redis on Kubernetes that scales without losing a key.",
             ["license"] = "Apache-2.0",
             ["types"] = schema._types,

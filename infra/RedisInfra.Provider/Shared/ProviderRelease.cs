@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Components;
 using RedisInfra.Model.Errors;
@@ -16,28 +17,22 @@ internal static class ProviderRelease
 
     private const string VersionKey = "version";
 
-    /// <inheritdoc cref="PackageRelease.Version"/>
-    public static string Version => PackageRelease.Version;
-
-    /// <inheritdoc cref="PackageRelease.DownloadUrl"/>
-    public static string? DownloadUrl => PackageRelease.DownloadUrl;
-
     /// <summary>Refuses a program that asks for another provider, or that is newer than the command line.</summary>
     /// <param name="toolVersion">Null if Pulumi runs without the command line.</param>
     public static Diagnostic? Check(PropertyBag configuration, string? toolVersion)
     {
-        var needed = configuration.Text(VersionKey)?.TrimStart('v') ?? Version;
-        if (toolVersion is not null && NumbersOf(needed) > NumbersOf(toolVersion))
+        var needed = configuration.Text(VersionKey)?.TrimStart('v') ?? PackageRelease.Version;
+        if (toolVersion is not null && IsNewer(needed, toolVersion))
         {
             return ProviderErrors.OtherVersion.At(
                 "redisinfra", $"The program uses RedisInfra {needed}, but the tool is version {toolVersion}.",
                 cause: "The tool could miss effects of the update.", remedy: $"Update the tool to {needed} or newer.");
         }
 
-        return needed == Version ? null : ProviderErrors.OtherVersion.At(
+        return needed == PackageRelease.Version ? null : ProviderErrors.OtherVersion.At(
             "provider redisinfra",
             $"The program uses RedisInfra {needed}, but the provider in {AppContext.BaseDirectory} is version "
-                + $"{Version}.");
+                + $"{PackageRelease.Version}.");
     }
 
     /// <summary>
@@ -47,5 +42,12 @@ internal static class ProviderRelease
     public static DiffResponse Diff(DiffRequest request) =>
         new() { Changes = request.OldOutputs.Text(VersionKey) != request.NewInputs.Text(VersionKey) };
 
-    private static Version NumbersOf(string version) => new(version.Split('-', '+')[0]);
+    /// <summary>The order of Semantic Versioning: 1.0.0-rc.2, 1.0.0-rc.10, 1.0.0.</summary>
+    internal static bool IsNewer(string version, string other)
+    {
+        return string.CompareOrdinal(SortKeyOf(version), SortKeyOf(other)) > 0;
+
+        // In a release, the final "." stands where its prereleases have a "-", which sorts first.
+        static string SortKeyOf(string text) => Regex.Replace(text, @"\d+", part => part.Value.PadLeft(20, '0')) + ".";
+    }
 }

@@ -22,7 +22,7 @@ internal static class StateFormat
     /// <summary>Adds the format and the version to checked inputs, which Pulumi also saves without an update.</summary>
     public static PropertyBag Stamp(IDictionary<string, PropertyValue> inputs) => inputs.ToImmutableDictionary()
         .SetItem(FormatInput, new(Current))
-        .SetItem(VersionInput, new(ProviderRelease.Version));
+        .SetItem(VersionInput, new(PackageRelease.Version));
 
     /// <summary>Returns RI5003 if the resource is unreadable, and null if it can be read.</summary>
     /// <param name="name">The name of the resource.</param>
@@ -33,7 +33,7 @@ internal static class StateFormat
         if (FindProblem(type, inputs) is not { } problem)
             return null;
 
-        var own = ProviderRelease.Version;
+        var own = PackageRelease.Version;
         var refusal = StateErrors.Unreadable.At(
             name, $"RedisInfra {own} can't read this resource in the state of the stack. {problem}");
         var writer = inputs.Text(VersionInput) ?? own;

@@ -20,7 +20,7 @@ internal static class SampleState
     public static async Task<List<ResourceState>> ReadCommittedAsync()
     {
         var folder = Directory.CreateDirectory(Path.Combine(Snapshots.TestFolder, "Samples")).FullName;
-        var own = Path.Combine(folder, $"state-{ProviderRelease.Version}.jsonl");
+        var own = Path.Combine(folder, $"state-{PackageRelease.Version}.jsonl");
         if (Snapshots.IsUpdating && !File.Exists(own))
             await File.WriteAllLinesAsync(own, (await Current).Select(Format));
         return [.. Directory.GetFiles(folder, "state-*").SelectMany(File.ReadLines).Select(Parse)];

@@ -115,7 +115,7 @@ public sealed class StateFormatTests
         await ClusterRun.OfAsync(
             () => _ = new RedisCluster("cache", new(), new() { ResourceTransformations = [record] }));
 
-        Assert.Equal(ProviderRelease.Version, Assert.Single(versions));
+        Assert.Equal(PackageRelease.Version, Assert.Single(versions));
     }
 
     /// <summary>Users' states have these names. After a release, names may be added, but none may change.</summary>

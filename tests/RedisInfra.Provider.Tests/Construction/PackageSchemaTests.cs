@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Components;
 using RedisInfra.Provider.Construction;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Construction;
 
@@ -33,7 +33,7 @@ public sealed class PackageSchemaTests
     public void Package_TellsAnSdkWhichProviderToDownload()
     {
         Assert.Equal(DownloadUrl, (string?)s_schema["pluginDownloadURL"]);
-        Assert.Equal(ProviderRelease.Version, (string?)s_schema["version"]);
+        Assert.Equal(PackageRelease.Version, (string?)s_schema["version"]);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Components;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
@@ -13,28 +14,40 @@ public sealed class ProviderReleaseTests
     [Fact]
     public async Task CheckConfig_OwnVersionOrNone_IsAccepted()
     {
-        Assert.Empty(await CheckAsync(ProviderRelease.Version));
+        Assert.Empty(await CheckAsync(PackageRelease.Version));
         Assert.Empty(await CheckAsync(null));
+    }
+
+    [Theory]
+    [InlineData("1.0.0-beta.3", "1.0.0-rc.1")]
+    [InlineData("1.0.0-rc", "1.0.0-rc.1")]
+    [InlineData("1.0.0-rc.2", "1.0.0-rc.10")]
+    [InlineData("1.0.0-rc.1", "1.0.0")]
+    [InlineData("1.9.0", "1.10.0-rc.1")]
+    public void IsNewer_TwoVersions_FollowsSemanticVersioning(string older, string newer)
+    {
+        Assert.True(ProviderRelease.IsNewer(newer, older));
+        Assert.False(ProviderRelease.IsNewer(older, newer));
     }
 
     [Fact]
     public async Task CheckConfig_PrereleaseOfTheOwnVersion_IsRefusedWithBothVersions()
     {
-        var reason = Assert.Single(await CheckAsync($"{ProviderRelease.Version}-rc.1")).Reason;
+        var reason = Assert.Single(await CheckAsync($"{PackageRelease.Version}-rc.1")).Reason;
 
         Assert.StartsWith("RI3104 ", reason);
-        Assert.Contains($"uses RedisInfra {ProviderRelease.Version}-rc.1,", reason);
-        Assert.Contains($"is version {ProviderRelease.Version}.", reason);
+        Assert.Contains($"uses RedisInfra {PackageRelease.Version}-rc.1,", reason);
+        Assert.Contains($"is version {PackageRelease.Version}.", reason);
     }
 
     [Fact]
     public async Task CheckConfig_ToolOfAnotherVersion_IsOnlyRefusedIfItIsOlder()
     {
-        var reason = Assert.Single(await CheckAsync(ProviderRelease.Version, toolVersion: "0.0.9")).Reason;
+        var reason = Assert.Single(await CheckAsync(PackageRelease.Version, toolVersion: "0.0.9")).Reason;
 
-        Assert.Matches($"^RI3104 .* Update the tool to {ProviderRelease.Version} ", reason);
-        Assert.Empty(await CheckAsync(ProviderRelease.Version, toolVersion: ProviderRelease.Version));
-        Assert.Empty(await CheckAsync(ProviderRelease.Version, toolVersion: "100.0.0-rc.1"));
+        Assert.Matches($"^RI3104 .* Update the tool to {PackageRelease.Version} ", reason);
+        Assert.Empty(await CheckAsync(PackageRelease.Version, toolVersion: PackageRelease.Version));
+        Assert.Empty(await CheckAsync(PackageRelease.Version, toolVersion: "100.0.0-rc.1"));
     }
 
     [Theory]
