@@ -104,6 +104,10 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         var all = records.Deployments
             .SelectMany(deployment => deployment.Backups.Select(backups => (deployment, backups))).ToList();
         var matches = all.FindAll(entry => name is null || name == entry.deployment.Qualifier + entry.backups.Name);
+        // The user may mean a deployment that can't be read.
+        var isInDoubt = name is null || matches is [];
+        if (isInDoubt && records.All.Except(records.Deployments).FirstOrDefault()?.FormatError is { } unreadable)
+            throw new DiagnosticException(unreadable);
         if (matches is [var only])
             return only.backups;
         if (all is [])

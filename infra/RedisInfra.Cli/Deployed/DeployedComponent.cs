@@ -45,8 +45,11 @@ internal sealed class DeployedComponent
         var preflight = byParent[component.Urn].FirstOrDefault(child => child.Type == PreflightType);
         Name = (preflight?.Inputs["kubernetes"]?["deployment"] as JsonValue)?.ToString() ?? component.Name;
         Location = ReadLocation(preflight);
-        Declaration = ReadDeclaration(preflight);
+        Declaration = FormatError is null ? ReadDeclaration(preflight) : null;
     }
+
+    /// <summary>Why this version can't read one of the resources; null if it can read all of them.</summary>
+    public Diagnostic? FormatError => _resources.Find(resource => resource.FormatError is not null)?.FormatError;
 
     /// <summary>The name in Kubernetes, which other deployments of the stack may have, too.</summary>
     public string Name { get; }
@@ -119,6 +122,8 @@ internal sealed class DeployedComponent
 
         return deployments;
     }
+
+    public bool Owns(StateResource resource) => _resources.Contains(resource);
 
     /// <summary>Refuses a command that needs running servers if the deployment is stopped.</summary>
     /// <exception cref="DiagnosticException">The deployment is stopped.</exception>

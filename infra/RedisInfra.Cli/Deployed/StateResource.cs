@@ -25,6 +25,9 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     /// <summary>Whether the resource has Pulumi's option <c>protect</c>.</summary>
     public bool IsProtected { get; init; }
 
+    /// <summary>Why this version can't read the resource; null if it can.</summary>
+    public Diagnostic? FormatError { get; init; }
+
     /// <summary>The name that the program gave it.</summary>
     public string Name => Urn[(Urn.LastIndexOf(':') + 1)..];
 
@@ -47,18 +50,8 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     /// <exception cref="DiagnosticException">RI5003: this version can't read a resource.</exception>
     public static void RequireReadable(JsonNode state)
     {
-        foreach (var entry in Entries(state, "resources").Where(entry => (bool?)entry["custom"] is true))
-        {
-            var type = $"{entry["type"]}";
-            if (!type.StartsWith(PlannedStep.OwnTypePrefix, StringComparison.Ordinal))
-                continue;
-
-            // Only the provider can check an input that is encrypted.
-            var inputs = (Reveal(entry["inputs"]) as JsonObject ?? []).ToImmutableDictionary(
-                input => input.Key,
-                input => HasSecret(input.Value) ? PropertyValue.Computed : InputValues.Write(input.Value));
-            StateFormat.Require(PlannedStep.NameIn($"{entry["urn"]}"), type, inputs);
-        }
+        if (Entries(state, "resources").Select(CheckFormat).OfType<Diagnostic>().FirstOrDefault() is { } refusal)
+            throw new DiagnosticException(refusal);
     }
 
     /// <summary>Whether two exports have the same resources and operations. Their timestamps may differ.</summary>
@@ -81,6 +74,19 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     private static IEnumerable<JsonObject> Entries(JsonNode state, string part) =>
         (state["deployment"]?[part] as JsonArray ?? []).OfType<JsonObject>();
 
+    private static Diagnostic? CheckFormat(JsonObject entry)
+    {
+        var type = $"{entry["type"]}";
+        if ((bool?)entry["custom"] is not true || !PlannedStep.IsOwn(type))
+            return null;
+
+        // Only the provider can check an input that is encrypted.
+        var inputs = (Reveal(entry["inputs"]) as JsonObject ?? []).ToImmutableDictionary(
+            input => input.Key,
+            input => HasSecret(input.Value) ? PropertyValue.Computed : InputValues.Write(input.Value));
+        return StateFormat.Check(PlannedStep.NameIn($"{entry["urn"]}"), type, inputs);
+    }
+
     private static StateResource Read(JsonObject entry, bool isPending)
     {
         var outputs = Reveal(entry["outputs"]) as JsonObject ?? [];
@@ -91,6 +97,7 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
         {
             Outputs = isOutdated ? new JsonObject() : outputs,
             IsProtected = (bool?)entry["protect"] is true,
+            FormatError = CheckFormat(entry),
         };
         resource.SetIdentity(outputs[IdentityName]);
         return resource;

@@ -75,6 +75,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     private static async Task<DeploymentStatus> ObserveAsync(
         DeployedComponent deployment, CancellationToken cancellationToken)
     {
+        if (deployment.FormatError is { } unreadable)
+            return Unknown(deployment, [unreadable]);
         if (deployment is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
             return Unknown(deployment, [CommandLineErrors.FirstUpdateUnfinished.At(deployment.Name)]);
 

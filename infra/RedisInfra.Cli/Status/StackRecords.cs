@@ -7,8 +7,11 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Status;
 
 /// <summary>All deployments in a stack's state.</summary>
-internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments)
+internal sealed record StackRecords(IReadOnlyList<DeployedComponent> All)
 {
+    /// <summary>The deployments that this version can read. The others must not hold up their repair.</summary>
+    public IReadOnlyList<DeployedComponent> Deployments => [.. All.Where(deployment => deployment.FormatError is null)];
+
     /// <summary>The pods of all deployments with Redis or ZooKeeper.</summary>
     public ImmutableArray<DeployedPods> ServerPods { get; init; } = [];
 
@@ -21,19 +24,24 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
         Deployments.Any(deployment => deployment.Location is { Kubeconfig: null, Context: null });
 
     /// <summary>Finds the deployments among a state's resources.</summary>
-    public static StackRecords From(IReadOnlyCollection<StateResource> resources) =>
-        new(DeployedComponent.AllIn(resources))
-        {
-            ServerPods = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
-        };
+    /// <exception cref="DiagnosticException">An unreadable resource belongs to no known deployment.</exception>
+    public static StackRecords From(IReadOnlyCollection<StateResource> resources)
+    {
+        var all = DeployedComponent.AllIn(resources);
+        var unreadable = all.Where(deployment => deployment.FormatError is not null).ToList();
+        var others = resources.Where(resource => !unreadable.Any(deployment => deployment.Owns(resource))).ToList();
+        if (others.Find(resource => resource.FormatError is not null)?.FormatError is { } error)
+            throw new DiagnosticException(error);
+        return new(all) { ServerPods = [.. others.Select(DeployedPods.From).OfType<DeployedPods>()] };
+    }
 
-    /// <exception cref="DiagnosticException">The stack has no single deployment with this name.</exception>
+    /// <exception cref="DiagnosticException">The stack has no single readable deployment with this name.</exception>
     public DeployedComponent Find(string name)
     {
-        if (Deployments.Where(deployment => deployment.QualifiedName == name).ToList() is [var only])
-            return only;
+        if (All.Where(deployment => deployment.QualifiedName == name).ToList() is [var only])
+            return only.FormatError is { } error ? throw new DiagnosticException(error) : only;
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-            name, DescribeUnknown(name, [.. Deployments.Select(deployment => deployment.QualifiedName)]),
+            name, DescribeUnknown(name, [.. All.Select(deployment => deployment.QualifiedName)]),
             remedy: "Correct the name, or select another stack with --stack."));
     }
 

@@ -1,3 +1,4 @@
+using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
@@ -11,21 +12,17 @@ internal static class StateReader
     public static async Task<StackRecords> ReadAsync(
         IAnsiConsole console, string folder, string? name, CancellationToken cancellationToken)
     {
-        var records = await ReadRecordsAsync(folder, name, cancellationToken);
+        var stack = await Stack.FindAsync(folder, name, cancellationToken);
+        var records = await ReadRecordsAsync(stack, cancellationToken);
+        foreach (var unreadable in records.All.Except(records.Deployments))
+            Terminal.Report($"warning: {unreadable.FormatError} This command leaves {unreadable.QualifiedName} out.");
         await FindClusterAsync(console, records, cancellationToken);
         return records;
     }
 
-    public static async Task<StackRecords> ReadRecordsAsync(
-        string folder, string? name, CancellationToken cancellationToken)
-    {
-        var stack = await Stack.FindAsync(folder, name, cancellationToken);
-        return await ReadRecordsAsync(stack, cancellationToken);
-    }
-
     public static async Task<StackRecords> ReadRecordsAsync(Stack stack, CancellationToken cancellationToken)
     {
-        var state = await stack.ReadAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
+        var state = await stack.ExportAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
         return StackRecords.From(StateResource.AllIn(state));
     }
 

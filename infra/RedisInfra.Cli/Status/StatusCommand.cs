@@ -43,10 +43,10 @@ internal static class StatusCommand
             async Task<StackStatus> ReadAsync(CancellationToken cancellationToken)
             {
                 // Decrypting the state is slow on purpose, and most checks don't need it.
-                var resources = StateResource.AllIn(await found.ReadAsync(mayCreate: false, [], cancellationToken));
+                var resources = StateResource.AllIn(await found.ExportAsync(mayCreate: false, [], cancellationToken));
                 if (!resources.Any(resource => resource.HasEncryptedLocation || DeployedTakeover.IsIn(resource)))
                 {
-                    var status = await CheckAsync(new(DeployedComponent.AllIn(resources)), cancellationToken);
+                    var status = await CheckAsync(StackRecords.From(resources), cancellationToken);
                     if (!status.Deployments.Any(deployment => deployment.HasDoubtfulSecrets))
                         return status;
                 }
@@ -60,7 +60,7 @@ internal static class StatusCommand
                 if (!hasFoundCluster)
                     await FindClusterAsync(console, records, cancellationToken);
                 hasFoundCluster = records.UsesCurrentContext;
-                return await StackStatus.ReadAsync(records.Deployments, cancellationToken);
+                return await StackStatus.ReadAsync(records.All, cancellationToken);
             }
         });
         return command;

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -20,6 +22,26 @@ public sealed class UnreadableStateTests
 
         Assert.Matches("^RI5003 cache-check: .* Use RedisInfra 99.0.0 or newer", refusal.Message);
     }
+
+    [Fact]
+    public async Task From_OneDeploymentIsUnreadable_OnlyLeavesThatDeploymentOut()
+    {
+        var state = new StateDocument();
+        state.AddServer("orders", kubeconfig: null);
+        state.Add("redisinfra:index:RedisStandalone", "cache");
+        state.Add("redisinfra:index:ColourCheck", "cache-check", "cache")["custom"] = true;
+
+        var records = StackRecords.From(StateResource.AllIn(state.Json));
+
+        Assert.Equal([records.Find("orders")], records.Deployments);
+        Assert.StartsWith("RI5003 ", Assert.Throws<DiagnosticException>(() => records.Find("cache")).Message);
+        var finding = Assert.Single((await DeploymentStatus.ReadAsync(records.All[1], default)).Health.Findings);
+        Assert.Equal("RI5003 Unknown", $"{finding.Message.Code} {finding.Level}");
+    }
+
+    [Fact]
+    public void From_UnreadableResourceOfNoKnownDeployment_IsRefused() => Assert.Throws<DiagnosticException>(
+        () => StackRecords.From(StateResource.AllIn(State("ColourCheck", "stopped"))));
 
     private static JsonNode State(string type, string input) => JsonNode.Parse($$"""
         { "deployment": { "resources": [{
