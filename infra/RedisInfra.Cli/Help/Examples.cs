@@ -14,7 +14,7 @@ internal static class Examples
     public static IReadOnlyList<Example> All { get; } =
     [
         new("See whether all deployments of a stack are healthy", "redisinfra status --stack prod"),
-        new("Keep the status on the screen", "redisinfra status --watch"),
+        new("Keep the status of one deployment on the screen", "redisinfra status orders --watch"),
         new("Get the findings for a script", "redisinfra status --json"),
         new("Find the largest keys and the busiest shards", "redisinfra top orders"),
         new("Learn what happened last night", "redisinfra events --since 12h"),

@@ -8,18 +8,23 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary><c>redisinfra status [--watch] [--json]</c>: the exit code is the stack's level of health.</summary>
+/// <summary><c>redisinfra status [NAME] [--watch] [--json]</c>: the exit code is the level of health.</summary>
 internal static class StatusCommand
 {
     public static Command Create(IAnsiConsole console)
     {
+        var name = new Argument<string?>("name")
+        {
+            Description = "The deployment. Default: all deployments of the stack.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         var stack = StackOption.Create();
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var watch = new Option<bool>("--watch", "-w") { Description = "Keep the status current until Ctrl-C." };
         var command = new Command(
             "status", "Show the health of a stack's deployments. Exit code 0: ok, 1: failing, 3: at risk, 4: unknown.")
         {
-            stack, json, watch,
+            name, stack, json, watch,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -57,6 +62,8 @@ internal static class StatusCommand
 
             async Task<StackStatus> CheckAsync(StackRecords records, CancellationToken cancellationToken)
             {
+                if (parsed.GetValue(name) is { } chosen)
+                    records = new([records.Find(chosen)]);
                 if (!hasFoundCluster)
                     await FindClusterAsync(console, records, cancellationToken);
                 hasFoundCluster = records.UsesCurrentContext;

@@ -51,6 +51,17 @@ public sealed class ExitCodeTests : IDisposable
         Assert.Contains("RI6031", text);
     }
 
+    [Fact]
+    public async Task Status_UnknownDeployment_Exits2()
+    {
+        Assert.Equal(0, (await RunAsync("config", "set", "note", "creates the stack")).Exit);
+
+        var (exit, text) = await RunAsync("status", "cache");
+
+        Assert.Equal(ExitCodes.Refused, exit);
+        Assert.Contains("has no deployment \"cache\"", text);
+    }
+
     /// <summary>An outdated CLI says so once a day.</summary>
     [Fact]
     [SupportedOSPlatform("linux")]
