@@ -194,10 +194,11 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
     private StatusTable EnsembleTable(ObservedTopology.Ensemble ensemble)
     {
         var configuration = ensemble.Configuration;
+        var serving = ensemble.Servers.Where(answer => answer.Role != ZookeeperRole.None);
+        var voting = configuration?.Voters.Count(voter => serving.Any(answer => answer.Server.Id == voter.Id));
         var summary = configuration is null
             ? "no server reports who votes"
-            : $"{configuration.Voters.Count()} of {ensemble.Servers.Length} servers vote, "
-                + $"configuration {configuration.Version:x}";
+            : $"{voting} of {ensemble.Servers.Length} servers vote, configuration {configuration.Version:x}";
         var leader = ensemble.Servers.FirstOrDefault(answer => answer.Role == ZookeeperRole.Leader);
         var rows = ensemble.Servers.Select(answer => EnsembleRow(answer, configuration, ZxidOf(leader?.Text ?? "")));
         return new("ensemble", ensemble.Declared.Name, summary, [.. rows]);

@@ -108,6 +108,17 @@ public sealed class StatusTablesTests
         Assert.Equal($"zk-1|follower|yes|{lag}|2|5|2.0 KiB|||3.8.0|||ok", Text(table.Rows[1]));
     }
 
+    [Fact]
+    public void Create_VoterGivesNoAnswer_IsNotCountedAsVoting()
+    {
+        var configuration = new ZookeeperConfiguration(1, [.. s_ensemble.Servers]);
+        var down = new EnsembleAnswer(s_ensemble.Servers[1], ZookeeperRole.None, "");
+        var ensemble = new ObservedTopology.Ensemble(
+            s_ensemble, configuration, [Answer(0, "leader", "0x1"), down], null);
+
+        Assert.StartsWith("1 of 2 servers vote", Assert.Single(Tables(ensemble)).Summary);
+    }
+
     private static EnsembleAnswer Answer(int index, string role, string zxid)
     {
         var text = "Zookeeper version: 3.8.0-5a02a05e, built on 2022-02-25 08:49 UTC\n"
