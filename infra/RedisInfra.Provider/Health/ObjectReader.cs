@@ -206,7 +206,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
     }
 
     private ObservedNode NodeNamed(string name) =>
-        Find<V1Node>(name)?.ToObserved() ?? new ObservedNode(name, IsReady: false);
+        Find<V1Node>(name)?.ToObserved() ?? new ObservedNode(name, IsReady: false) { IsDeleted = true };
 
     private IEnumerable<JobHistory> Backups(Declaration declaration)
     {

@@ -19,6 +19,17 @@ public sealed class AvailabilityRiskTests
     }
 
     [Fact]
+    public void Evaluate_NodeIsDeleted_DoesNotWarnAgainstDeletingIt()
+    {
+        _cache.Seen = _cache.Seen with { Nodes = [new("node-0", IsReady: false) { IsDeleted = true }] };
+
+        var finding = $"{_cache.Evaluate().Findings[0]}";
+
+        Assert.Matches("The Node was deleted.*Only if its machine is off.*replace-node node-0", finding);
+        Assert.DoesNotContain("Don't delete", finding);
+    }
+
+    [Fact]
     public void Evaluate_OnlyServerHasEndedWhileLoading_IsFailing()
     {
         var reply = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "") { FailedToLoad = true } };

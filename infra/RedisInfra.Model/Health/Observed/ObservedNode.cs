@@ -20,6 +20,8 @@ public sealed record ObservedNode(string Name, bool IsReady)
     /// <summary>Whether the node has joined the Kubernetes cluster, and hasn't been ready yet.</summary>
     public bool IsStarting { get; init; }
 
+    public bool IsDeleted { get; init; }
+
     public bool IsCordoned { get; init; }
 
     public ImmutableDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;

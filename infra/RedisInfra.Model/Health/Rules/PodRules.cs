@@ -57,6 +57,12 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
             return null;
         var since = node.Since is { } time ? $" since {Format(time)}" : "";
         var message = HealthErrors.NodeNotReady.At(DescribeNodeOf(pod), $"The node hasn't been ready{since}.");
+        if (node.IsDeleted)
+        {
+            var remedy = $"Let the node join again. {DestructiveAdvice.ReplaceNode(node.Name, deletesNode: false)}.";
+            message = message with { Text = "The Node was deleted.", Remedy = remedy };
+        }
+
         return new Finding(HealthLevel.AtRisk, message) { Subjects = [pod.Name] };
     }
 
