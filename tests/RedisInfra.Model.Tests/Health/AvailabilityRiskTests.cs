@@ -1,6 +1,8 @@
 using RedisInfra.Contract.Pods;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Health;
 
@@ -16,6 +18,20 @@ public sealed class AvailabilityRiskTests
         _cache.ChangePod(0, pod => pod with { Agent = reply });
 
         _cache.AssertFindings("RI4945 Failing Warn cache-0");
+    }
+
+    [Theory]
+    [InlineData("0-16383", "RI4933 AtRisk")]
+    [InlineData("0-8191", "RI4933 Failing")]
+    public void Evaluate_ShardHasNoPod_IsOnlyFailingIfItMayHaveSlots(string otherSlots, string expected)
+    {
+        _cache.Declare(new(Kinds.StatefulSet, "new") { Selector = TestDeployment.Labels("new"), Replicas = 1 });
+        var self = ClusterNodesText.ParseLine(
+            $"{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected {otherSlots}");
+        var view = new NodeView.Live(new("cache-0", 0, 0, "host", 6379), [self], true, 0, true, "7.0.15", 15000, 0);
+        _cache.Seen = _cache.Seen with { Topologies = [new ObservedTopology.RedisCluster("cache", new([view]))] };
+
+        Assert.Contains(expected, _cache.Evaluate().Findings.Select(found => $"{found.Message.Code} {found.Level}"));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Globalization;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Health.Rules;
 
@@ -29,8 +30,18 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         var byRole = pods.ToLookup(IsUnreadyReplica);
         var findings = byRole[false].Select(CauseOf).Concat(MissingPods(workload, size, pods))
             .Concat(byRole[true].Select(CauseOf)).OfType<Finding>();
-        var isDown = !pods.Any(pod => pod.IsReady) && !ObjectRules.IsForMonitoring(workload);
+        var hasReadyPod = pods.Any(pod => pod.IsReady);
+        var isDown = !hasReadyPod && !ObjectRules.IsForMonitoring(workload) && !AreAllSlotsElsewhere(workload);
         return isDown ? findings.Select(finding => finding with { Level = HealthLevel.Failing }) : findings;
+    }
+
+    /// <summary>No client needs the new shard of a Redis Cluster before that shard has slots.</summary>
+    private bool AreAllSlotsElsewhere(DeclaredObject workload)
+    {
+        var members = observation.Topologies.OfType<ObservedTopology.RedisCluster>()
+            .SelectMany(cluster => cluster.Views.Live);
+        var others = members.ExceptBy(workload.PodNames, view => view.Member.Name);
+        return others.Aggregate(SlotSet.All, (slots, view) => slots.Except(view.Self.Slots)).IsEmpty;
     }
 
     private static bool IsUnreadyReplica(ObservedPod pod) => !pod.IsReady && pod.ReadInfo()?.Text("role") == "slave";
