@@ -223,7 +223,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         if (details == "" && lastLine is { Decision: LogLine.Fail, Diagnostics.Count: > 0 })
             return new DiagnosticException(lastLine.Diagnostics);
 
-        var text = details == "" ? "The Job has failed." : $"The Job has failed: {details}.";
+        // Without a line from the agent, the pod may still be pending.
+        var outcome = lastLine is null ? "The Job has no result" : "The Job has failed";
+        var text = details == "" ? $"{outcome}." : $"{outcome}: {details}.";
         List<Diagnostic> findings =
         [
             .. lastLine?.Diagnostics ?? [],

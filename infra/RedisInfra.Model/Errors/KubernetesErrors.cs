@@ -136,7 +136,7 @@ public static class KubernetesErrors
         Text: "A part of an existing deployment couldn't be checked. A preview shows an update, and a refresh may "
             + "fail. `redisinfra up` can still repair the deployment.",
         Cause: "",
-        Remedy: "Correct the cause that the message names, and run the command again.",
+        Remedy: "If your update repairs the cause, go ahead. Otherwise correct it, and run the command again.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ObjectsLeftBehind = new(

@@ -98,8 +98,8 @@ public static class ServerErrors
         Text: "A saved plan can't be read or written, is for another stack or declaration, or was carried out "
             + "already.",
         Cause: "Only the plan that was shown may run.",
-        Remedy: "Check the path. If it is right, save a new plan with `redisinfra preview --save-plan`, check the "
-            + "plan, and run it.");
+        Remedy: "Check the path. If there is still something to deploy, save a new plan with "
+            + "`redisinfra preview --save-plan`, check the plan, and run it.");
 
     public static readonly DiagnosticDescriptor Unreachable = new(
         "RI3540",

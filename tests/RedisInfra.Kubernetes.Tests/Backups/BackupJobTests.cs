@@ -21,6 +21,7 @@ public sealed class BackupJobTests
 
         var failure = BackupJob.Failure(job, ["why"], lastLine);
 
+        Assert.Contains(decision is null ? "has no result: why" : "has failed: why", failure.Message);
         Assert.IsType(expected, failure);
         Assert.IsType(expected, failure.WithRemedy(SharedErrors.JobFailed, "Try again."));
     }

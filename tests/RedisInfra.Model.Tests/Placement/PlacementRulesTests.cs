@@ -36,6 +36,17 @@ public sealed class PlacementRulesTests
         Assert.False(PlacementRules.NeedsSupply(Declare(cluster), cluster.Seen));
     }
 
+    [Fact]
+    public void Evaluate_SingleProxy_NamesTheSettingOfTheProxies()
+    {
+        var proxy = new TestDeployment(kind: Kinds.Deployment, container: "haproxy");
+        var redundancy = new Redundancy("cache", FaultTolerance.Node, [new(GroupKind.Proxies, "cache", 1, 1)]);
+
+        var health = DeploymentHealth.Evaluate(proxy.Declared with { Redundancy = redundancy }, proxy.Seen);
+
+        Assert.Contains(health.Findings, finding => finding.Message.Remedy.Contains("proxy.replicas"));
+    }
+
     [Theory]
     [InlineData(true, "`redisinfra up` switches over to cache-3")]
     [InlineData(false, "remove placement.spreadMasters: false")]

@@ -75,8 +75,10 @@ public sealed class PlacementRules
         var outages = _forecast.OutagesOf(group).ToList();
         if (!_redundancy.IsRedundant(declared))
         {
+            var isSingleProxy = declared is { Kind: GroupKind.Proxies, Copies: 1 };
+            var advice = isSingleProxy ? "raise proxy.replicas" : "declare replicas of the servers";
+            var note = SinglePoint(HealthLevel.Ok, $"If you don't want that risk, {advice}.");
             // A single server already has a note about its missing replica.
-            var note = SinglePoint(HealthLevel.Ok, "If you don't want that risk, declare replicas.");
             var isSingleServer = declared.Kind != GroupKind.Proxies && group.Pods.Count() == 1;
             return isSingleServer ? [] : outages.Select(outage => (outage, note));
         }
