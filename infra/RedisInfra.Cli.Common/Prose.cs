@@ -36,7 +36,7 @@ internal sealed partial class Prose(string text) : Renderable
     private static Style StyleOf(string label) => label switch
     {
         "error:" or "data-loss:" => new Style(Color.Red, decoration: Decoration.Bold),
-        "warning:" or "unknown:" or "restart:" or "replace:" or "drift:" or "stop:" or "~" or "+-" =>
+        "warning:" or "unknown:" or "restart:" or "replace:" or "drift:" or "health:" or "stop:" or "~" or "+-" =>
             new Style(Color.Olive),
         "data:" or "start:" or "backup:" => new Style(Color.Teal),
         "+" => new Style(Color.Green),

@@ -19,7 +19,7 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
     private static readonly Option<EffectKind[]> s_failOn = new("--fail-on")
     {
         Description = "Exit with code 2, before anything is changed, if the preview shows one of these effects: "
-            + $"{FormatRefusable()}. Separate several with commas.",
+            + $"{FormatRefusable()}. Separate several with commas. Drift includes findings about health.",
         CustomParser = result =>
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
@@ -57,7 +57,7 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
     /// <param name="known">The target, and the refusals and effects that don't come from the preview.</param>
     public PreviewReport Review(PreviewDocument preview, PreviewReport known)
     {
-        var effects = PreviewEffects.In(preview, known.Effects).ToLookup(effect => failOn.Contains(effect.Kind));
+        var effects = PreviewEffects.In(preview, known.Effects).ToLookup(IsUnwanted);
         var refusals = Removals.RenamesIn(preview).ToList();
         if (effects[true].Any())
         {
@@ -80,6 +80,10 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
     /// <summary>Adds a failure before or after the preview to the report.</summary>
     public void AddFailure(string message) =>
         Save(_latest with { Refusals = [.. _latest.Refusals, .. ErrorText.Split(message)] });
+
+    /// <summary>A nightly check for drift must also fail for a deployment that isn't healthy.</summary>
+    private bool IsUnwanted(PreviewEffect effect) =>
+        failOn.Contains(effect.Kind == EffectKind.Health ? EffectKind.Drift : effect.Kind);
 
     private PreviewReport Save(PreviewReport report)
     {

@@ -30,6 +30,9 @@ public enum EffectKind
     /// <summary>Something was changed by hand.</summary>
     Drift,
 
+    /// <summary>The deployment is already failing or at risk. <c>--fail-on drift</c> includes this.</summary>
+    Health,
+
     /// <summary>A backup is taken before the change.</summary>
     Backup,
 }

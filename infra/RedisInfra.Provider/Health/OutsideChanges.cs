@@ -90,6 +90,12 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         return new Effect(kind, $"{message}").ToString();
     }
 
-    private static EffectKind EffectOf(Finding finding) =>
-        finding.Level == HealthLevel.Unknown ? EffectKind.Unknown : EffectKind.Drift;
+    private static EffectKind EffectOf(Finding finding)
+    {
+        if (finding.Level == HealthLevel.Unknown)
+            return EffectKind.Unknown;
+        var isAboutState = finding.Action is UpAction.Warn or UpAction.Fail;
+        var isEdit = finding.Message.Is(HealthErrors.ObjectChanged) || finding.Message.Is(HealthErrors.FieldsAdded);
+        return isAboutState && !isEdit ? EffectKind.Health : EffectKind.Drift;
+    }
 }

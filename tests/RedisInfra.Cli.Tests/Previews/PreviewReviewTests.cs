@@ -101,6 +101,16 @@ public sealed class PreviewReviewTests
     }
 
     [Fact]
+    public void Review_UnhealthyDeployment_IsRefusedLikeDrift()
+    {
+        var known = new PreviewReport { Effects = [new(EffectKind.Health, "cache", "RI4930")] };
+
+        var report = new PreviewReview([EffectKind.Drift], null).Review(PreviewDocument.Read(_document), known);
+
+        Assert.Contains("health: cache: RI4930", string.Join('\n', report.Refusals));
+    }
+
+    [Fact]
     public void Review_FailedPreview_WritesRefusalsEffectsAndWarnings_ButNoMessageOfOtherPrograms()
     {
         var file = new FileInfo(Path.GetTempFileName());

@@ -44,6 +44,14 @@ public sealed class OutsideChangesTests
     }
 
     [Fact]
+    public void Describe_DeadNode_IsAboutHealth()
+    {
+        var finding = new Finding(HealthLevel.AtRisk, HealthErrors.NodeNotReady.At("node a"));
+
+        Assert.EndsWith("[effect: health]", OutsideChanges.Describe(finding, finding.Message, isLoss: false));
+    }
+
+    [Fact]
     public void Describe_FindingThatARestoreOrRetentionRepairs_IsNoDrift()
     {
         Assert.False(HasEffect(SharedErrors.KeysDropped));
