@@ -19,17 +19,17 @@ internal static class PreviewEffects
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview, params IEnumerable<PreviewEffect> observed)
     {
         var reported = ReportedIn(preview).Distinct().ToList();
-        // The provider only reports the order of restarts. Their reasons are in the steps.
+        // For a new template, the provider only reports the order of restarts. Their reasons are in the steps.
         var restartOrders = reported.Where(effect => effect.Kind == EffectKind.Restart)
             .ToLookup(effect => effect.Deployment, effect => effect.Text);
         var restarts = RestartsIn(preview.Steps, restartOrders).ToList();
+        var explained = restarts.Select(restart => restart.Deployment).ToHashSet();
         var removals = Removals.EffectsIn(preview).ToList();
         PreviewEffect[] effects =
         [
-            .. reported.Where(effect => effect.Kind != EffectKind.Restart),
+            .. reported.Where(effect => effect.Kind != EffectKind.Restart || !explained.Contains(effect.Deployment)),
             .. observed,
             .. restarts,
-            .. LateRestartsIn(restartOrders, restarts),
             .. removals,
             .. FinalBackupEffects.In(preview, removals),
             .. ReplacementsIn(preview.Steps),
@@ -87,7 +87,10 @@ internal static class PreviewEffects
             // Names with a slash are mostly our annotations, which only have the digests of other changes.
             var reasons = workloads.SelectMany(TemplateChanges).Where(name => !name.Contains('/'))
                 .Distinct().Take(MaxRestartReasons).DefaultIfEmpty("labels or annotations");
-            string[] parts = [$"{restart}, because of {string.Join(", ", reasons)}", .. orders[workloads.Key]];
+            var summary = $"{restart}, because of {string.Join(", ", reasons)}";
+            if (pods > 1 && workloads.Any(step => IsRolledBack(step, steps)))
+                summary = $"up to {summary}; this rollback skips the pods that the unfinished update hasn't reached";
+            string[] parts = [summary, .. orders[workloads.Key]];
             yield return new PreviewEffect(EffectKind.Restart, workloads.Key, string.Join("; ", parts));
         }
     }
@@ -98,26 +101,21 @@ internal static class PreviewEffects
     /// </summary>
     private static bool OnlyRevertsTemplate(PlannedStep step)
     {
-        var digest = Text(step.NewInputs, "metadata", "annotations", TemplateAnnotation.Key);
-        return digest is not null && digest == Text(step.OldInputs, "metadata", "annotations", TemplateAnnotation.Key)
+        var digest = DigestIn(step.NewInputs);
+        return digest is not null && digest == DigestIn(step.OldInputs)
             && Text(step.OldInputs, "spec", "updateStrategy", "type") == "OnDelete";
     }
 
-    /// <summary>Restarts of an interrupted update, and of pods whose template somebody else has changed.</summary>
-    private static IEnumerable<PreviewEffect> LateRestartsIn(
-        ILookup<string, string> orders, List<PreviewEffect> restarts)
+    /// <summary>Whether a StatefulSet returns to the template that its last finished Rollout had.</summary>
+    private static bool IsRolledBack(PlannedStep set, IEnumerable<PlannedStep> steps)
     {
-        foreach (var deployment in orders)
-        {
-            if (restarts.Any(restart => restart.Deployment == deployment.Key))
-                continue;
-            foreach (var order in deployment)
-            {
-                yield return new PreviewEffect(
-                    EffectKind.Restart, deployment.Key, $"pods restart that an earlier change hasn't reached; {order}");
-            }
-        }
+        var name = Text(set.NewInputs, "metadata", "name") ?? "";
+        var rollouts = steps.Where(step => step.Parent == set.Parent && step.Type == $"{OwnTypePrefix}Rollout");
+        return DigestIn(set.NewInputs) is { } digest
+            && rollouts.Any(rollout => Text(rollout.OldInputs, "workloads", name) == digest);
     }
+
+    private static string? DigestIn(JsonNode? set) => Text(set, "metadata", "annotations", TemplateAnnotation.Key);
 
     /// <summary>
     /// The effects of replaced resources. ConfigMaps don't count, because ordinary changes replace the ConfigMap of a

@@ -65,8 +65,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                     await pods.WithRolesAsync(outdated, observed.AllPods, deadline), change.Inputs.Spec.MaxUnavailable);
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
+                var reason = observed.HasNewTemplate ? "" : "pods restart that an earlier change hasn't reached; ";
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
-                    $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
+                    $"{reason}restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
                 await log.UncheckedAsync(change.Urn, "the role", pods.UnreachablePods.Order());
             },

@@ -23,6 +23,23 @@ public sealed class PreviewEffectsTests
         Assert.Equal("Effects: no data moves, and no pod restarts.\n", new PreviewReport().ToText());
     }
 
+    [Theory]
+    [InlineData("good", "up to 5 pods restart, because of image; this rollback skips")]
+    [InlineData("bad", "5 pods restart")]
+    public void In_RollbackOfAnUnfinishedUpdate_SaysThatNotAllPodsRestart(string lastFinished, string expected)
+    {
+        Add("update", StatefulSet, "orders-0", WithImage("bad"), WithImage("good"));
+        Add("update", "redisinfra:index:Rollout", "orders-rollout",
+            $$"""{ "workloads": { "orders-0": "{{lastFinished}}" } }""", "{}");
+
+        Assert.StartsWith($"restart: orders: {expected}", Assert.Single(Lines()));
+
+        static string WithImage(string image) => $$"""
+            { "metadata": { "name": "orders-0", "annotations": { "{{TemplateAnnotation.Key}}": "{{image}}" } },
+              "spec": { "replicas": 5, "template": { "image": "{{image}}" } } }
+            """;
+    }
+
     [Fact]
     public void In_RestoreIntoANewDeployment_IsShown()
     {
@@ -63,10 +80,7 @@ public sealed class PreviewEffectsTests
     {
         const string Order = "restart order: orders-0-1, orders-0-0 (master)";
         Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), Order, EffectKind.Restart);
-        Assert.Equal(
-            ["restart: orders: pods restart that an earlier change hasn't reached; restart order: orders-0-1, "
-                + "orders-0-0 (master)"],
-            Lines());
+        Assert.Equal([$"restart: orders: {Order}"], Lines());
 
         Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
         Assert.Equal(

@@ -198,7 +198,7 @@ public sealed partial class RolloutTests
 
         await UpdateAsync(preview: true);
 
-        Assert.DoesNotContain(_engine.Lines, line => line.Message.StartsWith("restart order"));
+        Assert.DoesNotContain(_engine.Lines, line => line.Message.Contains("restart order"));
     }
 
     [Fact]
