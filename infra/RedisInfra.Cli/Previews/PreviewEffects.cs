@@ -12,6 +12,7 @@ internal static class PreviewEffects
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const string Deployment = "kubernetes:apps/v1:Deployment";
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
+    private const string Secret = "kubernetes:core/v1:Secret";
     private const string DataImportCheck = $"{OwnTypePrefix}DataImportCheck";
     private const int MaxRestartReasons = 4;
 
@@ -125,11 +126,16 @@ internal static class PreviewEffects
     {
         foreach (var step in steps.Where(step => step is { Replaces: true, OnlyGrowsPvcs: false, Type: not ConfigMap }))
         {
+            // Pulumi replaces a Secret whenever its content changes, as in each rotation of a password.
+            if (step.Type == Secret && step.Reasons is [_, ..] && step.Reasons.All(IsContent))
+                continue;
             var kind = step.Type.Split(':')[^1];
             var reasons = step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}";
             yield return new PreviewEffect(
                 EffectKind.Replace, step.Deployment, $"{kind} {step.Name} is deleted and created again{reasons}");
         }
+
+        static bool IsContent(string path) => path.Split('.', '[')[0] is "data" or "stringData";
     }
 
     /// <summary>The names of what changes in the pod template of an existing workload.</summary>
