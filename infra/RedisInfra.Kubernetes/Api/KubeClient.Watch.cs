@@ -11,15 +11,14 @@ public sealed partial class KubeClient
     private const int MaxWatchFailures = 8;
 
     /// <summary>
-    /// Reports the existing objects, then Synced, then every change, until cancelled. After a lost connection the watch
-    /// resumes where it ended. When the server doesn't know that point any more, the list is read again and the
-    /// differences are reported.
+    /// Reports all selected objects at the start and after every change, until cancelled. After a lost connection the
+    /// watch resumes where it ended. When the server doesn't know that point any more, the list is read again.
     /// </summary>
     /// <param name="namespace">Their namespace; null: the client's own; "": all.</param>
     /// <param name="selector">Selects the objects; null: all.</param>
     /// <param name="resourceVersion">The version at which to begin; null: with the existing objects.</param>
     /// <exception cref="KubeException">The server refused, or doesn't answer any more.</exception>
-    public async IAsyncEnumerable<WatchEvent> WatchAsync(
+    public async IAsyncEnumerable<IReadOnlyList<JsonObject>> WatchAsync(
         string apiVersion, string kind, string? @namespace, KubeSelector? selector = null,
         string? resourceVersion = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
@@ -33,10 +32,8 @@ public sealed partial class KubeClient
             if (version is null)
             {
                 var list = await ListAsync(resource, scope, selector, PageSize, cancellationToken);
-                foreach (var change in Relist(known, list.Items))
-                    yield return change;
-
-                yield return new WatchEvent(WatchEventKind.Synced, []);
+                known = list.Items.ToDictionary(item => item.Uid());
+                yield return list.Items;
                 version = list.ResourceVersion;
             }
 
@@ -53,16 +50,15 @@ public sealed partial class KubeClient
                     break;
                 }
 
-                if (type == "LOST")
-                {
-                    isLost = true;
-                    break;
-                }
-
                 failures = 0;
                 version = json.ResourceVersion();
-                if (Change(known, type, json) is { } change)
-                    yield return change;
+                if (type == "BOOKMARK")
+                    continue;
+                if (type == "DELETED")
+                    known.Remove(json.Uid());
+                else
+                    known[json.Uid()] = json;
+                yield return [.. known.Values];
             }
 
             if (!isLost)
@@ -79,49 +75,9 @@ public sealed partial class KubeClient
         }
     }
 
-    /// <summary>The differences between the known objects and a new list.</summary>
-    internal static IReadOnlyList<WatchEvent> Relist(
-        Dictionary<string, JsonObject> known, IReadOnlyList<JsonObject> items)
-    {
-        var now = items.ToDictionary(item => item.Uid());
-        var changes = new List<WatchEvent>();
-        foreach (var (uid, gone) in known.Where(entry => !now.ContainsKey(entry.Key)).ToList())
-        {
-            known.Remove(uid);
-            changes.Add(new WatchEvent(WatchEventKind.Deleted, gone));
-        }
-
-        foreach (var (uid, item) in now)
-        {
-            var before = known.GetValueOrDefault(uid);
-            known[uid] = item;
-            if (before is null)
-                changes.Add(new WatchEvent(WatchEventKind.Added, item));
-            else if (before.ResourceVersion() != item.ResourceVersion())
-                changes.Add(new WatchEvent(WatchEventKind.Modified, item));
-        }
-
-        return changes;
-    }
-
-    private static WatchEvent? Change(Dictionary<string, JsonObject> known, string type, JsonObject json)
-    {
-        switch (type)
-        {
-            case "ADDED" or "MODIFIED":
-                known[json.Uid()] = json;
-                return new WatchEvent(type == "ADDED" ? WatchEventKind.Added : WatchEventKind.Modified, json);
-            case "DELETED":
-                known.Remove(json.Uid());
-                return new WatchEvent(WatchEventKind.Deleted, json);
-            default: // BOOKMARK: only its version counts
-                return null;
-        }
-    }
-
     /// <summary>
-    /// The events of one watch request. Ends with a "LOST" event if the connection broke, and without an extra event if
-    /// the server ended the watch.
+    /// The events of one watch request. Ends with an "ERROR" event if the connection broke, and without an extra event
+    /// if the server ended the watch.
     /// </summary>
     private async IAsyncEnumerable<(string Type, JsonObject Object)> ReadWatchAsync(
         KubeResource resource, string? scope, KubeSelector? selector, string version,
@@ -159,7 +115,7 @@ public sealed partial class KubeClient
             var (change, isLost) = await ReadChangeAsync(reader, deadline.Token, cancellationToken);
             if (isLost)
             {
-                yield return ("LOST", []);
+                yield return ("ERROR", []);
                 yield break;
             }
 

@@ -8,24 +8,13 @@ namespace RedisInfra.Kubernetes.Readiness;
 internal sealed class RelatedWatch(
     KubeClient client, string apiVersion, string kind, string? @namespace, KubeSelector? selector)
 {
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, JsonObject> _objects = [];
     private readonly ConditionalWeakTable<JsonObject, object> _models = [];
-    private JsonObject[] _list = [];
+    private volatile IReadOnlyList<JsonObject>? _objects;
 
     /// <summary>Whether the existing objects have been read.</summary>
-    public bool IsSynced { get; private set; }
+    public bool IsSynced => _objects is not null;
 
-    public IReadOnlyList<JsonObject> Objects
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _list;
-            }
-        }
-    }
+    public IReadOnlyList<JsonObject> Objects => _objects ?? [];
 
     /// <summary>The objects as typed models. Each version of an object is only converted once.</summary>
     /// <exception cref="KubeException">One of the objects can't be read.</exception>
@@ -42,40 +31,17 @@ internal sealed class RelatedWatch(
         try
         {
             var changes = client.WatchAsync(apiVersion, kind, @namespace, selector, null, cancellationToken);
-            await foreach (var change in changes)
+            await foreach (var objects in changes)
             {
-                Apply(change);
-                if (IsSynced)
-                    onChange();
+                _objects = objects;
+                onChange();
             }
         }
         catch (Exception exception) when (!isNeeded && exception is (KubeException or DiagnosticException))
         {
             // For example without the permission to read events: the wait continues with less information.
-            IsSynced = true;
+            _objects ??= [];
             onChange();
-        }
-    }
-
-    private void Apply(WatchEvent change)
-    {
-        lock (_lock)
-        {
-            switch (change.Kind)
-            {
-                case WatchEventKind.Synced:
-                    IsSynced = true;
-                    break;
-                case WatchEventKind.Deleted:
-                    _objects.Remove(change.Object.Uid());
-                    break;
-                default:
-                    _objects[change.Object.Uid()] = change.Object;
-                    break;
-            }
-
-            if (IsSynced)
-                _list = [.. _objects.Values];
         }
     }
 }

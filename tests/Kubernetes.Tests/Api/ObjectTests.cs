@@ -131,12 +131,11 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(90));
         await using var watch = _client.WatchAsync(
             "v1", "ConfigMap", null, KubeSelector.ByName("watched"), null, limit.Token).GetAsyncEnumerator(limit.Token);
-        Assert.Equal((WatchEventKind.Added, "1"), await NextAsync(watch));
-        Assert.Equal((WatchEventKind.Synced, null), await NextAsync(watch));
+        Assert.Equal(["1"], await NextAsync(watch));
         await _client.ApplyAsync(Config("watched", "2"), null, default);
-        Assert.Equal((WatchEventKind.Modified, "2"), await NextAsync(watch));
+        Assert.Equal(["2"], await NextAsync(watch));
         await _client.DeleteAsync("v1", "ConfigMap", null, "watched", null, default);
-        Assert.Equal((WatchEventKind.Deleted, "2"), await NextAsync(watch));
+        Assert.Empty(await NextAsync(watch));
     }
 
     [LabFact]
@@ -146,7 +145,7 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(90));
         await using var watch = _client.WatchAsync(
             "v1", "ConfigMap", null, KubeSelector.ByName("relisted"), "1", limit.Token).GetAsyncEnumerator(limit.Token);
-        Assert.Equal((WatchEventKind.Added, "1"), await NextAsync(watch));
+        Assert.Equal(["1"], await NextAsync(watch));
     }
 
     private static JsonObject Config(string name, string value) => new()
@@ -157,9 +156,9 @@ public sealed class ObjectTests(LabNamespace ns) : IClassFixture<LabNamespace>, 
         ["data"] = new JsonObject { ["key"] = value },
     };
 
-    private static async Task<(WatchEventKind Kind, string? Value)> NextAsync(IAsyncEnumerator<WatchEvent> watch)
+    private static async Task<List<string>> NextAsync(IAsyncEnumerator<IReadOnlyList<JsonObject>> watch)
     {
         Assert.True(await watch.MoveNextAsync());
-        return (watch.Current.Kind, (string?)watch.Current.Object["data"]?["key"]);
+        return [.. watch.Current.Select(item => $"{item["data"]?["key"]}")];
     }
 }

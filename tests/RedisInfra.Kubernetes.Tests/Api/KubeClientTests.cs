@@ -118,14 +118,13 @@ public sealed class KubeClientTests
         }));
         await using var client = server.Client();
         var seen = new List<string>();
-        await foreach (var change in client.WatchAsync("v1", "ConfigMap", null))
+        await foreach (var objects in client.WatchAsync("v1", "ConfigMap", null))
         {
-            seen.Add($"{change.Kind} {change.Object.Name()}".Trim());
-            if (seen.Count == 8)
+            seen.Add(string.Join(' ', objects.Select(item => $"{item.Name()}@{item.ResourceVersion()}")));
+            if (seen.Count == 3)
                 break;
         }
 
-        Assert.Equal(
-            ["Added a", "Added b", "Synced", "Deleted a", "Modified b", "Added c", "Synced", "Modified c"], seen);
+        Assert.Equal(["a@1 b@2", "b@8 c@9", "b@8 c@10"], seen);
     }
 }
