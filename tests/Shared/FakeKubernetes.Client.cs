@@ -62,10 +62,10 @@ internal sealed partial class FakeKubernetes
             return Task.FromResult(cluster.Serves(apiVersion, kind) ? resource : null);
         }
 
-        public async Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
+        public async Task<bool> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
         {
             await RecordAsync(new("review", $"{question.Verb} {question.Resource}", ownNamespace, ""));
-            return new(!cluster.IsForbidden(question.Verb, question.Resource), "");
+            return !cluster.IsForbidden(question.Verb, question.Resource);
         }
 
         public async Task<JsonObject?> GetAsync(

@@ -6,7 +6,5 @@ namespace RedisInfra.Kubernetes;
 /// <param name="Group">Its API group: <c>apps</c>; "" for the core group.</param>
 /// <param name="Namespace">The namespace; null: the client's own; "": cluster-wide.</param>
 /// <param name="Subresource">portforward, log, …</param>
-/// <param name="Name">The name of one object; null: any.</param>
 public sealed record AccessQuestion(
-    string Verb, string Resource, string Group = "", string? Namespace = null, string? Subresource = null,
-    string? Name = null);
+    string Verb, string Resource, string Group = "", string? Namespace = null, string? Subresource = null);

@@ -45,7 +45,7 @@ public interface IKubeClient
 
     /// <summary>Asks the server whether a request is allowed (SelfSubjectAccessReview).</summary>
     /// <exception cref="KubeException">The server refused to answer.</exception>
-    Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken);
+    Task<bool> CanIAsync(AccessQuestion question, CancellationToken cancellationToken);
 
     /// <summary>An object; null when it doesn't exist.</summary>
     /// <param name="apiVersion">Group and version, for example <c>apps/v1</c>.</param>

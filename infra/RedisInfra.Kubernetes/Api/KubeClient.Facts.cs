@@ -23,7 +23,7 @@ public sealed partial class KubeClient
         return await WithDeadlineAsync(response.Content.ReadAsStringAsync, cancellationToken);
     }
 
-    public async Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
+    public async Task<bool> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
     {
         var attributes = new JsonObject
         {
@@ -32,7 +32,6 @@ public sealed partial class KubeClient
             ["resource"] = question.Resource,
             ["namespace"] = question.Namespace ?? Context.Namespace,
             ["subresource"] = question.Subresource,
-            ["name"] = question.Name,
         };
         var review = await SendAsync(
             HttpMethod.Post, "apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
@@ -43,7 +42,6 @@ public sealed partial class KubeClient
                 ["spec"] = new JsonObject { ["resourceAttributes"] = attributes },
             },
             isIdempotent: true, cancellationToken);
-        return new AccessAnswer(
-            (bool?)review["status"]?["allowed"] ?? false, (string?)review["status"]?["reason"] ?? "");
+        return (bool?)review["status"]?["allowed"] ?? false;
     }
 }

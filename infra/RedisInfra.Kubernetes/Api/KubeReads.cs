@@ -32,24 +32,4 @@ public static class KubeReads
         var list = await client.ListAsync(apiVersion, kind, @namespace, new KubeSelector(labels), cancellationToken);
         return [.. list.Items.Select(item => item.As<T>())];
     }
-
-    /// <summary>
-    /// The requests in <paramref name="questions"/> that aren't allowed, as findings (RI4007); empty when all are.
-    /// </summary>
-    /// <exception cref="KubeException">The server refused to answer.</exception>
-    public static async Task<IReadOnlyList<Diagnostic>> CheckPermissionsAsync(
-        this IKubeClient client, IReadOnlyList<AccessQuestion> questions, CancellationToken cancellationToken)
-    {
-        var answers = await Task.WhenAll(questions.Select(question => client.CanIAsync(question, cancellationToken)));
-        return [.. questions.Zip(answers)
-            .Where(pair => !pair.Second.IsAllowed).Select(pair => Missing(client.Context, pair.First))];
-    }
-
-    private static Diagnostic Missing(KubeContext context, AccessQuestion question)
-    {
-        var subresource = question.Subresource is null ? "" : "/" + question.Subresource;
-        return KubernetesErrors.MissingPermission.At(
-            $"namespace \"{question.Namespace ?? context.Namespace}\"",
-            $"The user of context \"{context.Name}\" may not {question.Verb} {question.Resource}{subresource}.");
-    }
 }

@@ -23,10 +23,13 @@ internal static class FailedCreation
             settings, Timeouts.Read,
             async (client, deadline) =>
             {
-                var reader = new PreflightReader(client, settings.Namespace);
-                var facts = await reader.ReadAsync(new PreflightSpec { Service = recorded.Service }, deadline);
-                if (facts.HasOwnService is not false || recorded.OwnPods is null)
-                    return facts.HasOwnService is false;
+                if (recorded.Service is null)
+                    return false;
+                var service = await client.GetAsync<V1Service>(settings.Namespace, recorded.Service, deadline);
+                if (service?.GetLabel("app.kubernetes.io/managed-by") == "redisinfra")
+                    return false;
+                if (recorded.OwnPods is null)
+                    return true;
                 var pods = await client.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 return !pods.Any(PodDiagnosis.WasReady);
             },

@@ -107,8 +107,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             {
                 var client = await environment.OpenKubernetes(settings, deadline);
                 var facts = await new PreflightReader(client, settings.Namespace).ReadAsync(needs, deadline);
-                var gaps = facts.Gaps.ToList();
-                if (gaps.Count > 0)
+                if (facts.Gaps is [_, ..] gaps)
                 {
                     await SkippedAsync(urn, subject, string.Join(", ", gaps.Select(gap => gap.What)),
                         new FailureReason(string.Join("; ", gaps.Select(gap => gap.Why).Distinct())));

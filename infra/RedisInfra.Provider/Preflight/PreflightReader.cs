@@ -16,52 +16,47 @@ internal sealed class PreflightReader(IKubeClient client, string @namespace)
     public async Task<PreflightFacts> ReadAsync(PreflightSpec needs, CancellationToken cancellationToken)
     {
         var asksClass = needs.Claims.Any(pvc => pvc.StorageClass is not "");
-        var phase = AskAsync(true, () => PhaseAsync(cancellationToken));
-        var service = AskAsync(needs.Service is not null, () => ServiceAsync(needs.Service!, cancellationToken));
-        var domain = AskAsync(needs.ClusterDomain is not null, () => client.ClusterDomainAsync(cancellationToken));
-        var nodes = AskAsync(
-            needs.Places.Length > 0, () => ListAsync<V1Node, ObservedNode>(NodeModels.ToObserved, cancellationToken));
-        var classes = AskAsync(
-            asksClass, () => ListAsync<V1StorageClass, StorageClassFact>(StorageClassFact.From, cancellationToken));
-        var ports = AskAsync(needs.NodePorts.Length > 0, () => PortsAsync(cancellationToken));
-        var certificates = AskAsync(
-            needs.Certificates.Length > 0, () => CertificatesAsync(needs.Certificates, cancellationToken));
-        var permissions = AskAsync(
-            needs.Rules.Length > 0, () => MissingPermissionsAsync(needs.Rules, cancellationToken));
-        var version = AskAsync(
-            needs.HasAgents, async () => $"{(await client.GetVersionAsync(cancellationToken))["gitVersion"]}");
+        var phase = PhaseAsync(cancellationToken);
+        var domain = needs.ClusterDomain is null ? null : client.ClusterDomainAsync(cancellationToken);
+        var nodes = needs.Places is []
+            ? null : ListAsync<V1Node, ObservedNode>(NodeModels.ToObserved, cancellationToken);
+        var classes = asksClass
+            ? ListAsync<V1StorageClass, StorageClassFact>(StorageClassFact.From, cancellationToken) : null;
+        var ports = needs.NodePorts is [] ? null : PortsAsync(cancellationToken);
+        var certificates = CertificatesAsync(needs.Certificates, cancellationToken);
+        var permissions = MissingPermissionsAsync(needs.Rules, cancellationToken);
+        var version = needs.HasAgents ? client.GetVersionAsync(cancellationToken) : null;
+        List<(string What, string Why)> gaps = [];
         var facts = new PreflightFacts
         {
             Context = client.Context.Name,
-            Namespace = await phase,
-            HasOwnService = (await service).TryGet(out var found) ? IsOurs(found) : null,
-            ClusterDomain = await domain,
-            Nodes = await nodes,
-            StorageClasses = await classes,
-            NodePorts = await ports,
-            Certificates = await certificates,
-            MissingPermissions = await permissions,
-            Version = await version,
+            Namespace = await AnswerAsync(phase, "the namespace"),
+            MissingPermissions = await AnswerAsync(permissions, "the RBAC permissions"),
+            ClusterDomain = await AnswerAsync(domain, gap: null),
+            Nodes = await AnswerAsync(nodes, "the number of nodes"),
+            StorageClasses = await AnswerAsync(classes, "storage classes"),
+            NodePorts = await AnswerAsync(ports, "node ports"),
+            Certificates = await AnswerAsync(certificates, "certificates"),
+            Version = (await AnswerAsync(version, "the version of Kubernetes"))?["gitVersion"]?.ToString(),
+            Gaps = gaps,
         };
-        return facts with
-        {
-            VolumeClasses = await AskAsync(
-                PreflightRules.HasStorageClasses(needs, facts) is false,
-                () => ListAsync<V1PersistentVolume, string>(ClassOf, cancellationToken)),
-        };
-    }
+        if (!PreflightRules.LacksStorageClass(needs, facts))
+            return facts;
+        var volumes = ListAsync<V1PersistentVolume, string>(ClassOf, cancellationToken);
+        return facts with { VolumeClasses = await AnswerAsync(volumes, gap: null) };
 
-    private static async Task<Answer<T>> AskAsync<T>(bool isNeeded, Func<Task<T>> ask) where T : class
-    {
-        if (!isNeeded)
-            return Answer<T>.NotAsked;
-        try
+        async Task<T?> AnswerAsync<T>(Task<T>? request, string? gap) where T : class
         {
-            return new Answer<T>(await ask(), null);
-        }
-        catch (KubeException exception)
-        {
-            return new Answer<T>(null, exception.Message);
+            try
+            {
+                return request is null ? null : await request;
+            }
+            catch (KubeException exception)
+            {
+                if (gap is not null)
+                    gaps.Add((gap, exception.Message));
+                return null;
+            }
         }
     }
 
@@ -72,12 +67,6 @@ internal sealed class PreflightReader(IKubeClient client, string @namespace)
             return "";
         return existing.Status?.Phase ?? "Active";
     }
-
-    /// <summary>The Service; an empty object when there is none.</summary>
-    private async Task<V1Service> ServiceAsync(string name, CancellationToken cancellationToken) =>
-        await client.GetAsync<V1Service>(@namespace, name, cancellationToken) ?? new();
-
-    private static bool IsOurs(V1Service service) => service.GetLabel("app.kubernetes.io/managed-by") == "redisinfra";
 
     private async Task<IReadOnlyList<TFact>> ListAsync<TModel, TFact>(
         Func<TModel, TFact> read, CancellationToken cancellationToken)
@@ -124,8 +113,7 @@ internal sealed class PreflightReader(IKubeClient client, string @namespace)
         var subresource = parts.Length == 2 ? parts[1] : null;
         var scope = rule.IsClusterWide ? "" : @namespace;
         var question = new AccessQuestion(verb, parts[0], rule.Group, scope, subresource);
-        var answer = await client.CanIAsync(question, cancellationToken);
-        if (answer.IsAllowed)
+        if (await client.CanIAsync(question, cancellationToken))
             return null;
         return new(verb, rule.Group == "" ? resource : $"{resource}.{rule.Group}", rule.IsClusterWide);
     }

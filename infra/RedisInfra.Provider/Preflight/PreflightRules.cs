@@ -55,30 +55,25 @@ internal static class PreflightRules
         old.Immutable.TryGetValue(argument, out var deployed) && needs.Immutable.TryGetValue(argument, out var declared)
         && deployed != declared;
 
-    /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
-    public static bool? HasStorageClasses(PreflightSpec needs, PreflightFacts facts)
-    {
-        var answers = needs.Claims.Select(pvc => HasStorageClass(pvc.StorageClass, facts)).ToList();
-        if (answers.Contains(false))
-            return false;
-        return answers.Contains(null) ? null : true;
-    }
+    /// <summary>Whether the cluster is known to lack the storage class of a PVC.</summary>
+    public static bool LacksStorageClass(PreflightSpec needs, PreflightFacts facts) =>
+        needs.Claims.Any(pvc => HasStorageClass(pvc.StorageClass, facts) is false);
 
     private static bool? HasStorageClass(string? name, PreflightFacts facts)
     {
         if (name is "")
             return true;
-        if (!facts.StorageClasses.TryGet(out var classes))
+        if (facts.StorageClasses is not { } classes)
             return null;
         if (classes.Any(item => name is null ? item.IsDefault : item.Name == name))
             return true;
-        return facts.VolumeClasses.TryGet(out var volumes) && volumes.Contains(name ?? "");
+        return facts.VolumeClasses is { } volumes && volumes.Contains(name ?? "");
     }
 
     private static IEnumerable<Diagnostic> CheckNamespace(
         string subject, string @namespace, PreflightSpec needs, PreflightFacts facts)
     {
-        if (!facts.Namespace.TryGet(out var phase) || phase == Active)
+        if (facts.Namespace is not { } phase || phase == Active)
             yield break;
 
         if (phase == "Terminating")
@@ -97,12 +92,12 @@ internal static class PreflightRules
 
     private static IEnumerable<Diagnostic> CheckPermissions(string subject, string @namespace, PreflightFacts facts)
     {
-        if (!facts.MissingPermissions.TryGet(out var missing))
+        if (facts.MissingPermissions is not { } missing)
             yield break;
 
         // If the namespace exists, the permission to create it isn't needed. If it doesn't exist, only that permission
         // counts, because no Role can exist in the namespace yet.
-        var hasNamespace = !facts.Namespace.TryGet(out var phase) || phase == Active;
+        var hasNamespace = facts.Namespace is not { } phase || phase == Active;
         var relevant = missing.Where(permission => hasNamespace != (permission.Resource == Namespaces));
         foreach (var scope in relevant.GroupBy(permission => permission.IsClusterWide).OrderBy(group => group.Key))
         {
@@ -135,7 +130,7 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckClusterDomain(
         string subject, PreflightSpec needs, PreflightFacts facts)
     {
-        if (needs.ClusterDomain is not { } declared || !facts.ClusterDomain.TryGet(out var real))
+        if (needs.ClusterDomain is not { } declared || facts.ClusterDomain is not { } real)
             yield break;
         if (real.Length == 0 || declared.TrimEnd('.') == real)
             yield break;
@@ -148,7 +143,7 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckVersion(string subject, PreflightFacts facts)
     {
         var cluster = $"The cluster of context \"{facts.Context}\"";
-        if (facts.Version.TryGet(out var version) && version.Split('.') is ["v1", var minor, ..]
+        if (facts.Version is { } version && version.Split('.') is ["v1", var minor, ..]
             && int.TryParse(minor, out var number) && number < FirstWithSidecars)
         {
             yield return KubernetesErrors.MissingFeature.At(
@@ -167,7 +162,7 @@ internal static class PreflightRules
                 continue;
 
             var argument = string.Join(", ", arguments);
-            var names = facts.StorageClasses.Value!.Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
+            var names = facts.StorageClasses!.Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
             var known = $"The cluster has {Listed(names, "storage class", "storage classes")}.";
             if (arguments.Key is null)
             {
@@ -187,7 +182,7 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckNodePorts(
         string subject, string @namespace, PreflightSpec needs, PreflightFacts facts)
     {
-        if (!facts.NodePorts.TryGet(out var taken))
+        if (facts.NodePorts is not { } taken)
             yield break;
         foreach (var (argument, port, service) in needs.NodePorts)
         {
@@ -205,7 +200,7 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckCertificates(
         string subject, PreflightSpec needs, PreflightFacts facts)
     {
-        if (!facts.Certificates.TryGet(out var secrets))
+        if (facts.Certificates is not { } secrets)
             yield break;
         foreach (var (argument, name, hosts) in needs.Certificates)
         {

@@ -13,7 +13,7 @@ internal static class SpreadRules
     /// <summary>Null if there are enough domains, or if the nodes aren't known.</summary>
     public static Diagnostic? Check(string subject, SpreadNeed needs, PreflightFacts facts)
     {
-        if (!facts.Nodes.TryGet(out var nodes))
+        if (facts.Nodes is not { } nodes)
             return null;
         var usable = nodes.Where(node => node.Accepts(needs)).ToList();
         var domains = DomainsOf(usable, needs.Key);

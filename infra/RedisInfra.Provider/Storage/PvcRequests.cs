@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Storage;
@@ -21,23 +23,17 @@ internal static class PvcRequests
         return [.. pvcs.Where(pvc => names.Contains(pvc.Name())).Select(Read)];
     }
 
-    /// <summary>The storage classes; null without the RBAC permission to list them.</summary>
-    public static async Task<IReadOnlyList<StorageClassFact>?> ListStorageClassesAsync(
-        this IKubeClient client, CancellationToken cancellationToken)
-    {
-        var classes = await client.ListIfAllowedAsync<V1StorageClass>(cancellationToken);
-        return classes?.Select(StorageClassFact.From).ToList();
-    }
-
-    /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>
-    public static async Task<IReadOnlyList<string>> MissingPermissionsAsync(
-        this IKubeClient client, bool letsGo, CancellationToken cancellationToken)
+    /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet.</summary>
+    public static async Task<IEnumerable<Diagnostic>> MissingPermissionsAsync(
+        this IKubeClient client, bool replacesSet, CancellationToken cancellationToken)
     {
         List<AccessQuestion> needs = [new("patch", "persistentvolumeclaims")];
-        if (letsGo)
+        if (replacesSet)
             needs.Add(new("delete", "statefulsets", "apps"));
-        var missing = await client.CheckPermissionsAsync(needs, cancellationToken);
-        return [.. missing.Select(finding => finding.ToString())];
+        var isAllowed = await Concurrently.SelectAsync(needs, need => client.CanIAsync(need, cancellationToken));
+        return needs.Where((_, index) => !isAllowed[index]).Select(need => KubernetesErrors.MissingPermission.At(
+            $"namespace \"{client.Context.Namespace}\"",
+            $"The user of context \"{client.Context.Name}\" may not {need.Verb} {need.Resource}."));
     }
 
     public static Task GrowPvcAsync(

@@ -1,3 +1,4 @@
+using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -24,10 +25,11 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         CancellationToken cancellationToken)
     {
         var existing = await client.FindPvcsAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
+        var classes = existing.Count > 0 ? await client.ListIfAllowedAsync<V1StorageClass>(cancellationToken) : null;
         return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
             Pvcs = [.. existing],
-            Classes = existing.Count > 0 ? await client.ListStorageClassesAsync(cancellationToken) : null,
+            Classes = classes?.Select(StorageClassFact.From).ToList(),
         });
     }
 

@@ -66,26 +66,22 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
                 ? log.UncheckedAsync(urn, "its PVCs", why)
                 : _growth.ReportUncheckedAsync(urn, inputs.Spec, why),
             cancellationToken);
-        if (refusals is null)
-        {
-            // Some changes can be refused without the cluster, for example a smaller size.
-            var plan = ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts());
-            refusals = [.. plan.Refusals.Select(refusal => refusal.ToString())];
-        }
+        // Some changes can be refused without the cluster, for example a smaller size.
+        refusals ??= [.. ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts()).Refusals];
 
-        return refusals.Select(refusal => new CheckFailure("", refusal));
+        return refusals.Select(refusal => new CheckFailure("", $"{refusal}"));
     }
 
-    private async Task<List<string>> RefusalsAsync(
+    private async Task<List<Diagnostic>> RefusalsAsync(
         Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var plan = await VolumeGrowth.PlanAsync(client, inputs.Spec, old, cancellationToken);
         var missingPermissions = plan.IsEmpty ? [] : await client.MissingPermissionsAsync(
             plan.ReplacesStatefulSet, cancellationToken);
-        List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. missingPermissions];
+        List<Diagnostic> refusals = [.. plan.Refusals, .. missingPermissions];
         if (await CheckNodesAsync(inputs, plan, cancellationToken) is { } needsNode)
-            refusals.Add(needsNode.ToString());
+            refusals.Add(needsNode);
         if (refusals.Count == 0)
             await _growth.ReportAsync(urn, inputs, plan);
         return refusals;

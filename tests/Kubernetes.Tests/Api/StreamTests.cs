@@ -18,7 +18,7 @@ public sealed class StreamTests(RedisPod pod) : IClassFixture<RedisPod>
 
     [LabFact]
     public async Task CanIAsync_Administrator_May() => Assert.True(
-        (await pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "log"), default)).IsAllowed);
+        await pod.Client.CanIAsync(new AccessQuestion("create", "pods", Subresource: "log"), default));
 
     [LabFact]
     public async Task PortForwardAsync_PipelinedPingsAndBulk_ComeBackWhole()

@@ -10,7 +10,7 @@ public sealed class PreflightRulesTests
 {
     private const string Host = "kubernetes.io/hostname";
     private const string Subject = "RedisCluster \"cache\"";
-    private static readonly PreflightFacts s_active = new() { Context = "ctx", Namespace = new("Active", null) };
+    private static readonly PreflightFacts s_active = new() { Context = "ctx", Namespace = "Active" };
     private static readonly NodePortNeed s_port = new("Service.NodePort", 30079, "cache");
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class PreflightRulesTests
     {
         var facts = s_active with
         {
-            Namespace = new("", null),
+            Namespace = "",
             MissingPermissions = Of(new MissingPermission("create", "configmaps", false)),
         };
 
@@ -67,7 +67,7 @@ public sealed class PreflightRulesTests
     [InlineData("v1.29.0", "")]
     [InlineData("v1.28.15-eks-1", "RI4008")]
     public void Evaluate_KubernetesOfPodsWithAgents_MustHaveSidecars(string version, string codes) =>
-        Assert.Equal(codes, Codes(new(), s_active with { Version = new(version, null) }));
+        Assert.Equal(codes, Codes(new(), s_active with { Version = version }));
 
     /// <summary>Few may ask a kubelet, and some have no domain.</summary>
     [Theory]
@@ -78,7 +78,7 @@ public sealed class PreflightRulesTests
     [InlineData("cluster.local", null, "")]
     public void Evaluate_ClusterDomain_RefusedWhenItIsAnother(string declared, string? real, string codes) =>
         Assert.Equal(codes, Codes(
-            new() { ClusterDomain = declared }, s_active with { ClusterDomain = new(real, "forbidden") }));
+            new() { ClusterDomain = declared }, s_active with { ClusterDomain = real }));
 
     [Theory]
     [InlineData("", true, "")]
@@ -88,7 +88,7 @@ public sealed class PreflightRulesTests
     [InlineData("", false, "RI4601")]
     public void Evaluate_Namespace_RefusedUnlessTheProgramMakesIt(string phase, bool isDeclared, string codes) =>
         Assert.Equal(codes, Codes(
-            new() { IsNamespaceDeclared = isDeclared }, s_active with { Namespace = new(phase, null) }));
+            new() { IsNamespaceDeclared = isDeclared }, s_active with { Namespace = phase }));
 
     /// <summary>The right to make it matters only where there is none.</summary>
     [Theory]
@@ -98,7 +98,7 @@ public sealed class PreflightRulesTests
     {
         var facts = s_active with
         {
-            Namespace = new(phase, null),
+            Namespace = phase,
             MissingPermissions = Of(new MissingPermission("create", "namespaces", IsClusterWide: true)),
         };
 
@@ -195,7 +195,7 @@ public sealed class PreflightRulesTests
             NodePorts = [s_port],
         };
 
-        Assert.Empty(Found(needs, new PreflightFacts { Nodes = new(null, "forbidden") }));
+        Assert.Empty(Found(needs, new PreflightFacts { Nodes = null }));
     }
 
     [Fact]
@@ -250,7 +250,7 @@ public sealed class PreflightRulesTests
     private static string Codes(PreflightSpec needs, PreflightFacts facts) =>
         string.Join(' ', PreflightRules.Evaluate(Subject, "prod", needs, facts).Select(finding => finding.Code));
 
-    private static Answer<IReadOnlyList<T>> Of<T>(params T[] items) => new(items, null);
+    private static T[] Of<T>(params T[] items) => items;
 
     private static ObservedNode Node(string name, params (string Key, string Value)[] labels) => new(name, true)
     {
