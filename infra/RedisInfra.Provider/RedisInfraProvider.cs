@@ -115,22 +115,24 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
     public override async Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken)
     {
+        using var stop = StopWithEngine(cancellationToken);
         CreateResponse response = new();
         await _guard.ApplyAsync(
             request.Inputs, PropertyBag.Empty, request.Preview,
-            async () => (response = await ResourceFor(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
-            cancellationToken);
+            async () => (response = await ResourceFor(request.Type).CreateAsync(request, stop.Token)).Outputs!,
+            stop.Token);
         return response;
     }
 
     public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
     {
         StateFormat.Require(request.Name, request.Type, request.OldInputs);
+        using var stop = StopWithEngine(cancellationToken);
         UpdateResponse response = new();
         await _guard.ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
-            async () => (response = await ResourceFor(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
-            cancellationToken);
+            async () => (response = await ResourceFor(request.Type).UpdateAsync(request, stop.Token)).Outputs!,
+            stop.Token);
         return response;
     }
 
@@ -143,11 +145,11 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             request, () => ResourceFor(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
     }
 
-    public override Task Delete(DeleteRequest request, CancellationToken cancellationToken)
+    public override async Task Delete(DeleteRequest request, CancellationToken cancellationToken)
     {
         StateFormat.Require(request.Name, request.Type, request.OldInputs);
-        return _guard.DeleteAsync(
-            request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+        using var stop = StopWithEngine(cancellationToken);
+        await _guard.DeleteAsync(request, () => ResourceFor(request.Type).DeleteAsync(request, stop.Token), stop.Token);
     }
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
@@ -165,6 +167,10 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         diff.Changes = hasDrifted ?? true;
         return diff;
     }
+
+    /// <summary>No change may go on after the engine has ended, because nobody would record its result.</summary>
+    private CancellationTokenSource StopWithEngine(CancellationToken cancellationToken) =>
+        CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _environment.EngineGone);
 
     private IResource ResourceFor(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");

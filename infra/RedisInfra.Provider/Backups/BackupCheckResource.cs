@@ -80,8 +80,6 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        cancellationToken = linked.Token;
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await JobSizeReview.ShowAsync(log, change);

@@ -47,8 +47,6 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        cancellationToken = linked.Token;
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         if (await PlanAsync(client, change, cancellationToken) is not { } record)

@@ -22,8 +22,6 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
 
     protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        cancellationToken = linked.Token;
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var record = await inputs.ReadRecordAsync(client, cancellationToken);

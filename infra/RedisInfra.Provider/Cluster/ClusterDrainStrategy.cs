@@ -72,10 +72,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
 
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         if (RequestOf(change) is not { } request)
         {
-            await CloseSlotsAsync(change, linked.Token);
+            await CloseSlotsAsync(change, cancellationToken);
             return;
         }
 
@@ -83,7 +82,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var staying = old.Spec.Pods.Intersect(change.Inputs.Spec.Pods).ToHashSet();
         await new MoveGuard(environment, log, change, old).RunAsync(
             staying, stop => DrainAsync(change, old, request, stop),
-            "Slots that have moved stay at their new masters, and no pod was removed.", linked.Token);
+            "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
     }
 
     protected override Task<bool> HasDriftedAsync(

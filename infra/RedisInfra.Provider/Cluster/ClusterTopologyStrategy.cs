@@ -130,8 +130,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await ReconcileAroundAbsentAsync(change, linked.Token);
+        await ReconcileAroundAbsentAsync(change, cancellationToken);
         await new PvcKeeper(environment, log).RemoveLeftAsync(
             change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
             cancellationToken);

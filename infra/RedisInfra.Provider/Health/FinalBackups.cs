@@ -39,8 +39,6 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
     public async Task TakeAsync(
         Urn urn, KubernetesSettings kubernetes, IEnumerable<FinalBackup> backups, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        cancellationToken = linked.Token;
         foreach (var backup in backups.Where(backup => backup.IsNeeded))
         {
             if (IsSkipped(backup, kubernetes.Namespace))

@@ -14,12 +14,11 @@ internal sealed class FirstHoldChecks(ProviderEnvironment environment, EngineLog
     public async Task RunAsync(
         Urn urn, KubernetesSettings kubernetes, IEnumerable<string> cronJobs, CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         foreach (var cronJob in cronJobs)
         {
             var result = await HoldCheck.RunAsync(
                 (command, deadline) => RunJobAsync(urn, kubernetes, cronJob, command, deadline),
-                environment.Time, linked.Token);
+                environment.Time, cancellationToken);
             if (result.Hold is { } hold)
                 await log.WarnAsync(urn, $"{hold}");
             if (result.Failure is { } why)

@@ -63,10 +63,9 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
 
     protected override async Task RunAsync(Change<Inputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         var inputs = change.Inputs;
         var probe = new NfsProbe(environment, log, change.Urn, inputs.Kubernetes, inputs.Spec);
-        await probe.CleanUpAsync(either.Token);
+        await probe.CleanUpAsync(cancellationToken);
 
         var corrected = inputs.Spec.CorrectedSince(change.OldInputs?.Spec);
         var earlier = (change.OldOutputs.Read<string[]>(FoldersName) ?? []).Except(corrected);
@@ -75,7 +74,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         foreach (var exports in TrialsOf(change))
         {
             var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
-            var findings = await probe.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, timeout, either.Token);
+            var findings = await probe.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, timeout, cancellationToken);
             folders.AddRange(findings.Folders.SelectMany(NameRanges.Expand));
             foreign.AddRange(findings.ForeignFolders.SelectMany(NameRanges.Expand));
         }

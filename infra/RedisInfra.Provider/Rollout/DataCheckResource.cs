@@ -118,40 +118,39 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// </summary>
     protected override async Task RunAsync(Change<Inputs<DataCheckSpec>> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
         var phase = StopPhases.Between(change.OldOutputs, change.Inputs.Bag);
         var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
         var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase, StartTimeout = timeout };
         var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
-        var client = await environment.OpenKubernetes(declared.Kubernetes, either.Token);
+        var client = await environment.OpenKubernetes(declared.Kubernetes, cancellationToken);
         var review = new RestartReview(environment, declared, client);
-        var restart = await review.ObserveAsync(await ReadAfreshAsync(), old, either.Token);
+        var restart = await review.ObserveAsync(await ReadAfreshAsync(), old, cancellationToken);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
         {
-            restart = await review.TryAsync(restart, report, either.Token);
+            restart = await review.TryAsync(restart, report, cancellationToken);
             Refuse(restart.Risks);
         }
 
         if (review.Folders is { } folders)
-            await AssignFoldersAsync(change.Urn, folders, await ReadAfreshAsync(), restart, either.Token);
-        await review.PrepareAsync(restart, either.Token);
+            await AssignFoldersAsync(change.Urn, folders, await ReadAfreshAsync(), restart, cancellationToken);
+        await review.PrepareAsync(restart, cancellationToken);
 
         // Check the data again, because the test pod and the AOF rewrites can take minutes. For a Deployment
         // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
-            Refuse((await review.ObserveDataAsync(await ReadAfreshAsync(), old, either.Token)).Risks);
+            Refuse((await review.ObserveDataAsync(await ReadAfreshAsync(), old, cancellationToken)).Risks);
         if (restart.LowersMaxMemory)
-            await review.LowerMaxMemoryAsync(restart, either.Token);
+            await review.LowerMaxMemoryAsync(restart, cancellationToken);
         if (phase != StopPhase.Running)
-            Refuse(await review.Stop.FindRisksAsync(await ReadAfreshAsync(), either.Token));
+            Refuse(await review.Stop.FindRisksAsync(await ReadAfreshAsync(), cancellationToken));
 
         // A later update of the stopped deployment must not annotate a PVC that has replaced a lost one.
         if (phase == StopPhase.Stopped && !change.OldOutputs.IsStopped())
-            await review.Stop.AnnotatePvcsAsync(either.Token);
+            await review.Stop.AnnotatePvcsAsync(cancellationToken);
 
-        Task<ServerObjects> ReadAfreshAsync() => ServerObjects.ReadAsync(client, declared.Spec, either.Token);
+        Task<ServerObjects> ReadAfreshAsync() => ServerObjects.ReadAsync(client, declared.Spec, cancellationToken);
 
         void Refuse(IEnumerable<Risk> risks)
         {

@@ -76,9 +76,8 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     protected override async Task RunAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
-        var observed = await pods.ObserveAsync(either.Token);
+        var pods = await RolloutPods.OpenAsync(environment, change.Inputs, cancellationToken);
+        var observed = await pods.ObserveAsync(cancellationToken);
         // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
         if (observed.MissingSets is [_, ..] missing)
         {
@@ -92,22 +91,23 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
         // An interrupted restart must not keep the later steps from repairing what they can.
         var inputs = change.Inputs;
-        if (await FindAbsentAsync(inputs, either.Token) is [_, ..] absent)
+        if (await FindAbsentAsync(inputs, cancellationToken) is [_, ..] absent)
         {
             if (observed.Outdated is [_, ..])
                 await log.WarnAsync(change.Urn, absent.Warning(Where(inputs), Postponed).ToString());
             // A new deployment can only be formed with all its pods.
-            await AwaitChangedSetsAsync(change, pods, change.IsNew ? [] : absent, either.Token);
+            await AwaitChangedSetsAsync(change, pods, change.IsNew ? [] : absent, cancellationToken);
             return;
         }
 
         var work = new RolloutWork(environment, log, pods, change);
-        await NodesOf(inputs).GuardAsync(pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, either.Token);
-        await AwaitChangedSetsAsync(change, pods, absent: [], either.Token);
+        await NodesOf(inputs).GuardAsync(
+            pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, cancellationToken);
+        await AwaitChangedSetsAsync(change, pods, absent: [], cancellationToken);
 
         var mover = new MoveWork(environment, log, pods, change);
         await NodesOf(inputs).GuardAsync(
-            pod => IsOwn(inputs, pod), mover.RunAsync, () => "The remaining pods weren't moved.", either.Token);
+            pod => IsOwn(inputs, pod), mover.RunAsync, () => "The remaining pods weren't moved.", cancellationToken);
     }
 
     /// <summary>Other StatefulSets aren't waited for, because a later step may repair their pods.</summary>

@@ -28,9 +28,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(
-            cancellationToken, environment.EngineGone, deadline.Token);
+        using var limit = new TimeLimit(change.TimeoutOr(s_timeout), environment.Time, cancellationToken);
         var options = new SentinelSetOptions
         {
             Timeout = s_progressTimeout,
@@ -42,7 +40,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         var runner = new SentinelSetRunner(
             session.Nodes, cancellationToken => session.ObserveAsync(inputs.Spec, before, cancellationToken), plan,
             options);
-        return await runner.RunAsync(linked.Token);
+        return await runner.RunAsync(limit.Token);
 
         string NameOf(string endpoint) => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels));
     }

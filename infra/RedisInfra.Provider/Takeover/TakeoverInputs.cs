@@ -33,20 +33,19 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
             ? declared
             : OwnPasswords;
 
-    /// <summary>Does a part of the takeover. It stops when the engine ends.</summary>
+    /// <summary>Does a part of the takeover.</summary>
     /// <param name="urn">The resource that gets the messages; null to report nothing.</param>
     public async Task RunAsync(
         ProviderEnvironment environment, EngineLog log, Urn? urn, Func<TakeoverRun, CancellationToken, Task> act,
         CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var client = await environment.OpenKubernetes(Kubernetes, linked.Token);
+        var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
         var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
         {
             Report = urn is { } shown ? ProgressPace.Throttle<string>(text => log.Progress(shown, text)) : _ => { },
             Warn = warning => urn is { } resource ? log.WarnAsync(resource, $"{warning}") : Task.CompletedTask,
         };
-        await act(run, linked.Token);
+        await act(run, cancellationToken);
     }
 
     /// <summary>

@@ -84,9 +84,8 @@ internal sealed class KubernetesProxies(IKubeClient client, string selector, str
     {
         try
         {
-            using var deadline = new CancellationTokenSource(Timeouts.Plan, time);
-            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
-            var reply = await client.AskAgentAsync(pod, new AgentCall.FollowShards(pool, isClosed), linked.Token);
+            using var limit = new TimeLimit(Timeouts.Plan, time, cancellationToken);
+            var reply = await client.AskAgentAsync(pod, new AgentCall.FollowShards(pool, isClosed), limit.Token);
             return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name()}: {reply.Message}";
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

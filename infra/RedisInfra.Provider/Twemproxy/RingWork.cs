@@ -43,9 +43,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(
-            cancellationToken, environment.EngineGone, deadline.Token);
+        using var limit = new TimeLimit(change.TimeoutOr(s_timeout), environment.Time, cancellationToken);
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = ModeOf(inputs),
@@ -54,7 +52,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             ExpectedFingerprint = await FindShownAsync(change, isDrain, cancellationToken),
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
-        }, linked.Token);
+        }, limit.Token);
         foreach (var outcome in done)
             await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");
     }

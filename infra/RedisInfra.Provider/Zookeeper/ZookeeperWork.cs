@@ -22,16 +22,15 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
+        var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var resizer = new EnsembleResizer(Access(client, password, Timeouts.Update), inputs.Where);
         var nodes = NodeCheck.For(environment, inputs);
         // Without a change of the votes, a server that is already absent isn't needed.
-        var absent = await nodes.FindAsync(linked.Token);
+        var absent = await nodes.FindAsync(cancellationToken);
         var needed = inputs.Spec.Pods.Except(absent.Select(pod => pod.Name)).ToHashSet();
         await nodes.GuardAsync(
             pod => needed.Contains(pod.Name), ResizeAsync, () => "Votes only change while all servers are up.",
-            linked.Token);
+            cancellationToken);
 
         async Task ResizeAsync(CancellationToken stop)
         {
