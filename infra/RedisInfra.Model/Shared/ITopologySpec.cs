@@ -19,6 +19,9 @@ public interface ITopologySpec<out TSelf>
     /// <summary>The names of the pods with data.</summary>
     IEnumerable<string> Pods { get; }
 
+    /// <summary>These pods, and the pods of any Sentinels.</summary>
+    IEnumerable<string> AllPods => Pods;
+
     /// <summary>The same record with complete hosts.</summary>
     /// <param name="domain">What follows the name of a Service: "prod.svc.cluster.local".</param>
     TSelf WithDomain(string domain);

@@ -56,8 +56,7 @@ internal sealed record AbsentMembers(IReadOnlyList<AbsentPod> Pods, ObservedClus
         if (change.OldInputs is not { } old || old.Spec.Pods.SequenceEqual(declared.Spec.Pods))
             return;
 
-        await NodeCheck.For(environment, declared).RefuseResizeAsync(
-            [.. old.Spec.Pods], [.. declared.Spec.Pods], cancellationToken);
+        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
         // The drain has rules of its own for members that leave while they are unreachable.
         if (old.Spec.Pods.Except(declared.Spec.Pods).Any())
             return;

@@ -113,8 +113,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     private static bool HasEmptyMaster(ObservedCluster observed) =>
         observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect();
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag) =>
+        [("state", new("ok")), ("nodes", PropertyValue.Computed), ("adopted", PropertyValue.Computed)];
 
     /// <summary>A new deployment has no data that could move.</summary>
     protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
@@ -131,9 +131,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         await ReconcileAroundAbsentAsync(change, cancellationToken);
-        await new PvcKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
-            cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
     }
 
     /// <summary>
@@ -148,7 +146,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             environment, inputs, Timeouts.Read, cancellationToken);
         var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
         var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
-        if (plan is FormationResult.Steps { IsResumed: false } || await session.ArePodsGoneAsync(cancellationToken))
+        var areAllNew = plan is FormationResult.Steps { IsResumed: false };
+        if (areAllNew || await ArePodsGoneAsync(session.Client, inputs.Spec, cancellationToken))
             return new ReadResponse { Id = "" };
         var unreachable = observed.Unreachable.ToList();
         if (unreachable.Count > 0)
@@ -163,8 +162,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var differences = DifferencesFor(inputs.Spec, (plan as FormationResult.Adopt)?.Differences ?? []);
         foreach (var difference in Excerpt.Lines(differences.Select(difference => $"{difference}")))
             await log.InfoAsync(request.Urn, difference);
-        var outputs = OutputsOf(bag, inputs);
-        TopologyOutputs.AddObserved(
+        var outputs = OutputsOf(bag);
+        AddObserved(
             outputs, observed, errors.Count == 0 ? "ok" : "degraded", WasAdopted(request.Outputs) ?? true);
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };
     }
@@ -182,7 +181,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             var warning = absent.Pods.Warning(
                 inputs.Where, "The other members report that all slots are served. No slot or role was changed.");
             await log.WarnAsync(change.Urn, warning.ToString());
-            TopologyOutputs.AddObserved(change.Outputs, observed, "degraded", WasAdopted(change.OldOutputs) is true);
+            AddObserved(change.Outputs, observed, "degraded", WasAdopted(change.OldOutputs) is true);
             return;
         }
 
@@ -244,7 +243,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         foreach (var difference in differences)
             await log.WarnAsync(urn, difference.ToString());
         var isAdopted = change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) is true;
-        TopologyOutputs.AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
+        AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
     }
 
     /// <summary>The request for the moves that the preview has shown.</summary>
@@ -274,4 +273,19 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         return $"{masters} masters and {replicas} replicas {what}; all agree on 16384 slots; "
             + $"a client wrote and read on {report.ShardsWritten} shards";
     }
+
+    /// <summary>Adds the outputs that describe the observed cluster.</summary>
+    private static void AddObserved(
+        Dictionary<string, PropertyValue> outputs, ObservedCluster observed, string state, bool adopted)
+    {
+        outputs["state"] = new PropertyValue(state);
+        outputs["nodes"] = PropertyValues.List(observed.Live.Select(NodeOf));
+        outputs["adopted"] = new PropertyValue(adopted);
+    }
+
+    private static PropertyValue NodeOf(NodeView.Live view) => PropertyValues.Map(
+        ("name", new PropertyValue(view.Member.Name)),
+        ("id", new PropertyValue(view.Self.Id.Value)),
+        ("shard", new PropertyValue(view.Member.Shard)),
+        ("role", new PropertyValue(view.Self.IsMaster ? "master" : "replica")));
 }

@@ -6,28 +6,19 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>Connections to the members, over tunnels where that is needed.</summary>
-internal sealed class TopologySession : IAsyncDisposable
+internal sealed class TopologySession(IKubeClient? client, ClusterConnections connections) : IAsyncDisposable
 {
-    private readonly ClusterInputs _inputs;
-
-    private TopologySession(ClusterInputs inputs, IKubeClient? client, ClusterConnections connections)
-    {
-        _inputs = inputs;
-        Client = client;
-        Connections = connections;
-    }
-
     /// <summary>Null if the servers aren't on Kubernetes.</summary>
-    public IKubeClient? Client { get; }
+    public IKubeClient? Client => client;
 
-    public ClusterConnections Connections { get; }
+    public ClusterConnections Connections => connections;
 
     public static async Task<TopologySession> OpenAsync(
         ProviderEnvironment environment, ClusterInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var (connector, client) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
-        return new TopologySession(inputs, client, new ClusterConnections(connector, access, environment.Time));
+        return new TopologySession(client, new ClusterConnections(connector, access, environment.Time));
     }
 
     /// <summary>
@@ -56,15 +47,6 @@ internal sealed class TopologySession : IAsyncDisposable
     /// <summary>The members that didn't answer.</summary>
     public static IEnumerable<(string Name, string Why)> UncheckedMembers(IEnumerable<NodeView.Unreachable> views) =>
         views.Select(view => (view.Member.Name, view.Detail));
-
-    /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
-    public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)
-    {
-        if (Client is null)
-            return false;
-        var ips = await Client.PodIpsAsync(cancellationToken);
-        return !_inputs.Spec.Desired.Members.Any(member => ips.ContainsKey(member.Name));
-    }
 
     public ValueTask DisposeAsync() => Connections.DisposeAsync();
 }

@@ -35,17 +35,20 @@ internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSetti
     }
 
     /// <exception cref="DiagnosticException">Pods are added or removed, and that needs an absent pod.</exception>
-    public async Task RefuseResizeAsync(
-        IReadOnlyCollection<string> before, IReadOnlyCollection<string> declared, CancellationToken cancellationToken)
+    public static async Task RefuseResizeAsync<TSpec>(
+        ProviderEnvironment environment, Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken)
+        where TSpec : ITopologySpec<TSpec>
     {
-        if (before.ToHashSet().SetEquals(declared))
+        var declared = change.Inputs.Spec.AllPods.ToHashSet();
+        var before = change.OldInputs?.Spec.AllPods.ToHashSet() ?? declared;
+        if (before.SetEquals(declared))
             return;
 
-        var needed = (await FindAsync(cancellationToken)).NeededToResize(before, declared);
-        if (needed.Count > 0)
+        var absent = await For(environment, change.Inputs).FindAsync(cancellationToken);
+        if (absent.NeededToResize(before, declared) is [_, ..] needed)
         {
-            throw new DiagnosticException(
-                needed.Refusal(where, "The change adds or removes pods, and can't finish without these pods."));
+            throw new DiagnosticException(needed.Refusal(
+                change.Inputs.Where, "The change adds or removes pods, and can't finish without these pods."));
         }
     }
 

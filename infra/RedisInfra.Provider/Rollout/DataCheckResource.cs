@@ -101,8 +101,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// Reports false while the consent is unknown, because only the update needs the real value. An unknown output
     /// would keep the preview from showing the order of restarts.
     /// </summary>
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, Inputs<DataCheckSpec>? inputs)
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag)
     {
         var consent = DeclaredChange.From(bag)?.Consent;
         var isAlwaysAllowed = Consent.Words(consent?.Allowed ?? "").Contains(Consent.Always);

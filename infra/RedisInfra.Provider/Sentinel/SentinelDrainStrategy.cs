@@ -18,13 +18,11 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
     protected override bool IsIdentifiedByName => true;
 
-    protected override IEnumerable<string> SafePods(DeclaredSet spec) => spec.AllPods;
-
     protected override async Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
-        await RefuseResizeAsync(change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
         string? shownMaster = null;
@@ -45,7 +43,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        await RefuseResizeAsync(change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
         if (change.OldInputs is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
 
@@ -53,14 +51,6 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         await NodeCheck.For(environment, change.Inputs).GuardAsync(
             pod => staying.Contains(pod.Name), stop => DrainAsync(change, old, stop), () => "No pod was removed.",
             cancellationToken);
-    }
-
-    private async Task RefuseResizeAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
-    {
-        if (change.OldInputs is not { } old)
-            return;
-        await NodeCheck.For(environment, change.Inputs).RefuseResizeAsync(
-            [.. old.Spec.AllPods], [.. change.Inputs.Spec.AllPods], cancellationToken);
     }
 
     private static string PlanKey(SentinelInputs inputs) => $"{inputs.Id} master";

@@ -11,26 +11,14 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Sentinel;
 
 /// <summary>Connections to a set's servers and Sentinels, over tunnels where that is needed.</summary>
-internal sealed class SentinelSession : IAsyncDisposable
+internal sealed class SentinelSession(
+    IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
+    : IAsyncDisposable
 {
-    private readonly ClusterConnections _servers;
-    private readonly ClusterConnections _sentinels;
-    private readonly NodeCheck _nodeCheck;
-
-    private SentinelSession(
-        IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
-    {
-        _nodeCheck = nodeCheck;
-        Client = client;
-        _servers = servers;
-        _sentinels = sentinels;
-        Nodes = new SentinelNodes(servers, sentinels);
-    }
-
     /// <summary>Null if the servers aren't on Kubernetes.</summary>
-    public IKubeClient? Client { get; }
+    public IKubeClient? Client => client;
 
-    public SentinelNodes Nodes { get; }
+    public SentinelNodes Nodes { get; } = new(servers, sentinels);
 
     /// <summary>The declared pods that were absent because of their nodes in the last observation.</summary>
     public IReadOnlyList<AbsentPod> Absent { get; private set; } = [];
@@ -63,17 +51,8 @@ internal sealed class SentinelSession : IAsyncDisposable
             set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
         var doAllAnswer = observed.Servers.All(server => server.Problem is null)
             && observed.Sentinels.All(sentinel => sentinel.Problem is null);
-        Absent = doAllAnswer ? [] : (await _nodeCheck.FindAsync(cancellationToken)).Among(set.AllPods).Confirmed();
+        Absent = doAllAnswer ? [] : (await nodeCheck.FindAsync(cancellationToken)).Among(set.AllPods).Confirmed();
         return observed;
-    }
-
-    /// <summary>Whether Kubernetes says that no pod of the set's members and Sentinels exists.</summary>
-    public async Task<bool> ArePodsGoneAsync(DeclaredSet set, CancellationToken cancellationToken)
-    {
-        if (Client is null)
-            return false;
-        var ips = await Client.PodIpsAsync(cancellationToken);
-        return !set.Members.Concat(set.Sentinels).Any(member => ips.ContainsKey(member.Name));
     }
 
     /// <summary>A Sentinel may name a server by its pod's IP, or by a name that was declared before.</summary>
@@ -94,7 +73,7 @@ internal sealed class SentinelSession : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _servers.DisposeAsync();
-        await _sentinels.DisposeAsync();
+        await servers.DisposeAsync();
+        await sentinels.DisposeAsync();
     }
 }

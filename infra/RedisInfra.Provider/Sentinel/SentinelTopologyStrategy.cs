@@ -52,8 +52,8 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         return true;
     }
 
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect();
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag) =>
+        [("state", new("ok")), ("master", PropertyValue.Computed)];
 
     /// <summary>A new deployment has no data that could move.</summary>
     protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
@@ -87,11 +87,10 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
                 await log.InfoAsync(change.Urn, Summary(inputs, outcome));
             else
                 await log.WarnAsync(change.Urn, session.Absent.Warning(inputs.Where, LeftOut).ToString());
-            SentinelOutputs.AddObserved(change.Outputs, inputs.Spec, outcome.Seen, isComplete ? "ok" : "degraded");
+            AddObserved(change.Outputs, inputs.Spec, outcome.Seen, isComplete ? "ok" : "degraded");
         }
 
-        await new PvcKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, inputs.Kubernetes, change.OldInputs?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
     }
 
     /// <summary>
@@ -104,7 +103,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         var inputs = Require(bag);
         await using var session = await SentinelSession.OpenAsync(
             environment, inputs, [], Timeouts.Read, cancellationToken);
-        if (await session.ArePodsGoneAsync(inputs.Spec, cancellationToken))
+        if (await ArePodsGoneAsync(session.Client, inputs.Spec, cancellationToken))
             return new ReadResponse { Id = "" };
         var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
         if (!observed.Answering.Any() && !observed.Watching.Any())
@@ -116,8 +115,8 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         await log.DriftAsync(request.Urn, errors);
         await log.UncheckedAsync(request.Urn, "the state", SentinelWork.UncheckedMembers(observed, inputs.Spec));
-        var outputs = OutputsOf(bag, inputs);
-        SentinelOutputs.AddObserved(outputs, inputs.Spec, observed, errors.Count == 0 ? "ok" : "degraded");
+        var outputs = OutputsOf(bag);
+        AddObserved(outputs, inputs.Spec, observed, errors.Count == 0 ? "ok" : "degraded");
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };
     }
 
@@ -147,5 +146,13 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         return $"{inputs.Spec.Where} {how}{done}: master {inputs.Spec.NameOf(outcome.Seen.Master!.Endpoint)}, "
             + $"{Amounts.Count(inputs.Spec.Members.Length - 1, "replica")}, {inputs.Spec.Sentinels.Length} Sentinels "
             + $"that agree, quorum {inputs.Spec.Quorum}";
+    }
+
+    /// <summary>Adds the outputs that describe the observed set.</summary>
+    private static void AddObserved(
+        Dictionary<string, PropertyValue> outputs, DeclaredSet set, ObservedSet observed, string state)
+    {
+        outputs["state"] = new PropertyValue(state);
+        outputs["master"] = new PropertyValue(observed.Master is { } master ? set.NameOf(master.Endpoint) : "");
     }
 }

@@ -10,14 +10,10 @@ namespace RedisInfra.Provider.Shared;
 internal abstract class DrainStrategy<TSpec>(PvcKeeper pvcKeeper) : TopologyStrategy<Components.Drain, TSpec>
     where TSpec : class, ITopologySpec<TSpec>
 {
-    /// <summary>The pods that the workloads must have once the drain has succeeded.</summary>
-    protected virtual IEnumerable<string> SafePods(TSpec spec) => spec.Pods;
-
-    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, TopologyInputs<TSpec>? inputs)
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag)
     {
         var spec = SpecIn(bag);
-        yield return ("safePods", spec is null ? PropertyValue.Computed : PropertyValues.Texts(SafePods(spec)));
+        yield return ("safePods", spec is null ? PropertyValue.Computed : PropertyValues.Texts(spec.AllPods));
     }
 
     protected override Task RemoveAsync(Urn urn, TopologyInputs<TSpec> inputs, CancellationToken cancellationToken) =>

@@ -2,6 +2,7 @@ using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -13,12 +14,11 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
     /// Deletes the PVCs of members that have left, if the declaration asks for that. PVCs that are kept belong to
     /// members that were drained.
     /// </summary>
-    /// <param name="before">The members before the change; null when there were none.</param>
-    public async Task RemoveLeftAsync(
-        Urn urn, KubernetesSettings? kubernetes, IEnumerable<string>? before, IEnumerable<string> members,
-        CancellationToken cancellationToken)
+    public async Task RemoveLeftAsync<TSpec>(Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken)
+        where TSpec : ITopologySpec<TSpec>
     {
-        var left = (before ?? []).Except(members).ToList();
+        var kubernetes = change.Inputs.Kubernetes;
+        var left = (change.OldInputs?.Spec.Pods ?? []).Except(change.Inputs.Spec.Pods).ToList();
         if (left.Count == 0 || kubernetes is not { PvcSelector: { } selector, KeepsPvcs: false } settings)
             return;
         var client = await environment.OpenKubernetes(settings, cancellationToken);
@@ -28,7 +28,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             return;
         foreach (var pvc in pvcs)
             await client.DeleteAsync("v1", Kinds.Pvc, settings.Namespace, pvc, null, cancellationToken);
-        await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
+        await log.InfoAsync(change.Urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
             + $"removes them when their pods are gone: {NameRanges.List(pvcs)}");
     }
 

@@ -60,7 +60,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     }
 
     /// <summary>The outputs that are known before anything is done.</summary>
-    protected virtual IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag, TInputs? inputs) => [];
+    protected virtual IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag) => [];
 
     /// <inheritdoc cref="IResource.HasDriftedAsync" path="/summary"/>
     protected virtual Task<bool> HasDriftedAsync(
@@ -150,7 +150,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     /// <summary>
     /// The outputs: the inputs, with passwords marked as secrets, and the expected values of the other outputs.
     /// </summary>
-    protected Dictionary<string, PropertyValue> OutputsOf(PropertyBag bag, TInputs? inputs)
+    protected Dictionary<string, PropertyValue> OutputsOf(PropertyBag bag)
     {
         var outputs = new Dictionary<string, PropertyValue>(bag, StringComparer.Ordinal);
         foreach (var name in Schema.Secrets)
@@ -161,7 +161,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
         foreach (var name in ComputedOutputs)
             outputs[name] = PropertyValue.Computed;
-        foreach (var (name, value) in Expect(bag, inputs))
+        foreach (var (name, value) in Expect(bag))
             outputs[name] = value;
         return outputs;
     }
@@ -179,7 +179,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     {
         var inputs = preview ? Read(bag, other: oldBag) : Require(bag, oldBag);
         var old = oldBag.IsEmpty ? null : Require(oldBag, other: bag);
-        var outputs = OutputsOf(bag, inputs);
+        var outputs = OutputsOf(bag);
         if (inputs is null)
         {
             await (oldBag.IsEmpty ? PreviewUnknownAsync(urn) : PreviewUnknownUpdateAsync(urn, bag, oldBag));

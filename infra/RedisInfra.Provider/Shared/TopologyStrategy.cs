@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Provider.Shared;
@@ -32,6 +33,11 @@ internal abstract class TopologyStrategy<TDeclaration, TSpec>()
     /// unknown.
     /// </summary>
     protected static TSpec? SpecIn(PropertyBag bag) => bag.Read<TSpec>(SpecJson.InputName);
+
+    /// <summary>Whether Kubernetes says that none of the declared pods exists.</summary>
+    protected static async Task<bool> ArePodsGoneAsync(
+        IKubeClient? client, TSpec spec, CancellationToken cancellationToken) =>
+        client is not null && !spec.AllPods.Any((await client.PodIpsAsync(cancellationToken)).ContainsKey);
 
     private static bool HasOtherName(PropertyBag old, PropertyBag declared) =>
         SpecIn(declared) is { } spec && spec.Name != SpecIn(old)?.Name;

@@ -9,28 +9,13 @@ using RedisInfra.Redis.Ring;
 namespace RedisInfra.Provider.Twemproxy;
 
 /// <summary>Connections to a pool's shards, over tunnels, and to its proxies.</summary>
-internal sealed class RingSession : IAsyncDisposable
+internal sealed class RingSession(
+    IKubeClient client, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
+    ImmutableDictionary<string, ImmutableArray<Member>> members) : IAsyncDisposable
 {
-    private readonly IKubeClient _client;
-    private readonly ClusterConnections _connections;
-    private readonly ShardMasters _masters;
-    private readonly ImmutableDictionary<string, ImmutableArray<Member>> _members;
+    public RingSwitchover Serving { get; } = new(connections, connections.Connector, inputs.Where, inputs.Spec.Ring);
 
-    private RingSession(
-        IKubeClient client, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
-        ImmutableDictionary<string, ImmutableArray<Member>> members)
-    {
-        _client = client;
-        _masters = masters;
-        _connections = connections;
-        _members = members;
-        Serving = new RingSwitchover(connections, connections.Connector, inputs.Where, inputs.Spec.Ring);
-        Proxies = new KubernetesProxies(client, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
-    }
-
-    public RingSwitchover Serving { get; }
-
-    public KubernetesProxies Proxies { get; }
+    public KubernetesProxies Proxies => new(client, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
 
     /// <param name="old">The inputs that were declared before; null when there were none.</param>
     /// <param name="access">The credentials for the shards.</param>
@@ -49,20 +34,20 @@ internal sealed class RingSession : IAsyncDisposable
             client, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
     }
 
-    public RingReviewer CreateReviewer(string where, RingView view) => new(_connections, where, view);
+    public RingReviewer CreateReviewer(string where, RingView view) => new(connections, where, view);
 
     /// <summary>Tells whether a server has a pod.</summary>
     public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)
     {
-        var ips = await _client.PodIpsAsync(cancellationToken);
-        return server => _members.TryGetValue(server.Name, out var members)
-            ? members.Any(member => ips.ContainsKey(member.Name))
+        var ips = await client.PodIpsAsync(cancellationToken);
+        return server => members.TryGetValue(server.Name, out var shard)
+            ? shard.Any(member => ips.ContainsKey(member.Name))
             : ips.ContainsKey(server.Name);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _connections.DisposeAsync();
-        await _masters.DisposeAsync();
+        await connections.DisposeAsync();
+        await masters.DisposeAsync();
     }
 }

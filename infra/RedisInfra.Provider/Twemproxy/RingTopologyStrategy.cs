@@ -60,8 +60,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
             await _work.RunAsync(change, session, view, cancellationToken);
         }
 
-        await new PvcKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, inputs.Kubernetes, change.OldInputs?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
     }
 
     private static Diagnostic Missing(RingInputs inputs, RingView? view)

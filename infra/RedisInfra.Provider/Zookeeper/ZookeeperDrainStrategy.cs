@@ -12,24 +12,16 @@ internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, En
 
     protected override async Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await RefuseResizeAsync(change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.PreviewAsync(change, joins: false, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await RefuseResizeAsync(change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken);
-    }
-
-    private async Task RefuseResizeAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
-    {
-        if (change.OldInputs is not { } old)
-            return;
-        await NodeCheck.For(environment, change.Inputs).RefuseResizeAsync(
-            [.. old.Spec.Pods], [.. change.Inputs.Spec.Pods], cancellationToken);
     }
 
     private static bool Shrinks(Change<ZookeeperInputs> change) =>

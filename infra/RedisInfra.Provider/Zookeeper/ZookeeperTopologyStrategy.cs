@@ -23,8 +23,6 @@ internal sealed class ZookeeperTopologyStrategy(ProviderEnvironment environment,
     protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
         await _work.RunAsync(change, change.Inputs.Access.Password, joins: true, cancellationToken);
-        await new PvcKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
-            cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
     }
 }
