@@ -185,7 +185,7 @@ internal sealed partial class FakeKubernetes
         private void Remove(string apiVersion, string kind, string @namespace, string name)
         {
             cluster.Objects.Remove(KeyOf(kind, @namespace, name));
-            cluster.Deleted?.Invoke(new(apiVersion, kind, @namespace, name, ""));
+            cluster.Deleted?.Invoke(new(apiVersion, kind, @namespace, name));
         }
 
         private Task AdmitAsync(string apiVersion, Request request)

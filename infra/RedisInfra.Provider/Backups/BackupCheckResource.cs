@@ -263,7 +263,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         foreach (var pod in await client.ListAsync<V1Pod>(job.PodSelector, cancellationToken))
         {
             if (pod.HasEnded())
-                await client.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
+                await client.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name()), cancellationToken);
         }
     }
 

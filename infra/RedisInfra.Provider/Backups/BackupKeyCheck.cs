@@ -38,7 +38,7 @@ internal sealed record BackupKeyCheck(string? Found, string? Declared, string? U
         var found = BackupKey.None;
         if (KeySecrets.NameIn(job) is { } name)
         {
-            var secret = await client.GetAsync(new("v1", "Secret", job.Namespace, name, ""), cancellationToken);
+            var secret = await client.GetAsync(new("v1", "Secret", job.Namespace, name), cancellationToken);
             found = KeySecrets.FingerprintOf(secret);
         }
 

@@ -18,7 +18,7 @@ internal static class JobNeeds
         List<Diagnostic> missing = [];
         foreach (var need in needs)
         {
-            var objectRef = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name, "");
+            var objectRef = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name);
             var found = await client.GetAsync(objectRef, cancellationToken);
             if (found is null)
                 missing.Add(Missing(objectRef, $"{job.Name} needs this object, which doesn't exist."));

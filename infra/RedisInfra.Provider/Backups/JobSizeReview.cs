@@ -56,7 +56,7 @@ internal static class JobSizeReview
             return;
 
         var job = change.Inputs.Job;
-        var pod = new KubeObjectRef("v1", "Pod", job.Namespace, $"{job.Name}-dry-run", "")
+        var pod = new KubeObjectRef("v1", "Pod", job.Namespace, $"{job.Name}-dry-run")
             .With(job.Labels.DeepClone(), "spec", job.WithoutAccount().PodSpec.DeepClone());
         try
         {

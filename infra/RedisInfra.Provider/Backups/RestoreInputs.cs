@@ -22,9 +22,9 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
     /// <summary>Identifies a declared restore: see <see cref="RestoreRequest.Describe"/>.</summary>
     public string Request => Settings.Restore!.Describe(Settings.Place);
 
-    public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
+    public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name);
 
-    public KubeObjectRef RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
+    public KubeObjectRef RecordRef => new("v1", "Secret", Job.Namespace, Job.Name);
 
     public static RestoreInputs From(Inputs<RestoreSpec> inputs)
     {

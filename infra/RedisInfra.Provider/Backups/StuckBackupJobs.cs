@@ -40,7 +40,7 @@ internal static class StuckBackupJobs
         CancellationToken cancellationToken)
     {
         foreach (var name in stuck.Select(pod => pod.Job).OfType<string>().Distinct())
-            await client.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name, ""), cancellationToken);
+            await client.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name), cancellationToken);
     }
 
     /// <summary>Whether a Job of that CronJob, of its test or of its check for held backups fails to finish.</summary>

@@ -27,14 +27,12 @@ internal static class LabelUpdate
 
         var patch = new JsonObject { ["metadata"] = new JsonObject { ["labels"] = labels } };
         var client = await environment.OpenKubernetes(settings, cancellationToken);
-        await KubernetesFailures.ExplainedAsync(
-            async () =>
-            {
-                foreach (var kind in new[] { Kinds.Secret, Kinds.Service, Kinds.Pvc })
-                    await PatchAsync(kind, DeploymentLabels.Selector(settings));
-                await PatchAsync(Kinds.Pvc, PvcSelector(change.Inputs.Spec));
-            },
-            why => KubernetesErrors.RequestFailed.At(settings.Deployment ?? "", $"A label couldn't be set: {why}."));
+        await KubernetesFailures.ExplainAsync(settings.Deployment ?? "", "A label couldn't be set", async () =>
+        {
+            foreach (var kind in new[] { Kinds.Secret, Kinds.Service, Kinds.Pvc })
+                await PatchAsync(kind, DeploymentLabels.Selector(settings));
+            await PatchAsync(Kinds.Pvc, PvcSelector(change.Inputs.Spec));
+        });
 
         async Task PatchAsync(string kind, string selector)
         {

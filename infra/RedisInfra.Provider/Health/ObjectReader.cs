@@ -250,7 +250,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                     return;
                 }
 
-                var address = new KubeObjectRef(version, kind, otherNamespace ?? @namespace, name, "");
+                var address = new KubeObjectRef(version, kind, otherNamespace ?? @namespace, name);
                 var item = kind == Kinds.Secret && IsAgentProgram(name)
                     ? await client.GetMetadataAsync(address, deadline)
                     : await client.GetAsync(address, deadline);

@@ -96,7 +96,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             return unchanged;
         if (gone.Count == inputs.Objects.Length)
             return new ReadResponse { Id = "" };
-        var existing = inputs.Spec.Objects.RemoveAll(manifest => gone.Any(KubeObjectRef.FromManifest(manifest).IsSame));
+        var existing = inputs.Spec.Objects.RemoveAll(manifest => gone.Contains(KubeObjectRef.FromManifest(manifest)));
         var left = InputValues.Write(inputs.Spec with { Objects = existing })
             .WithSecret(request.Outputs[SpecJson.InputName].IsSecret);
         return new ReadResponse
@@ -169,14 +169,15 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var created = inputs.Objects.Where(declared => served.Contains(declared.ServedAs)).ToList();
         foreach (var declared in created)
         {
-            if (!old.Any(declared.IsSame))
+            if (!old.Contains(declared))
                 await RefuseForeignAsync(urn, client, inputs, declared, cancellationToken);
-            await ActAsync(
-                inputs, declared, "created",
-                () => client.WriteAsync(declared.WithOwner(urn.ToString()), inputs.Kubernetes, cancellationToken));
+            var manifest = inputs.Spec.Objects[inputs.Objects.IndexOf(declared)];
+            await KubernetesFailures.ExplainAsync(
+                inputs.Where, $"{declared.DisplayName} couldn't be created",
+                () => client.WriteAsync(KubeObjectRef.WithOwner(manifest, urn), inputs.Kubernetes, cancellationToken));
         }
 
-        foreach (var declared in old.Where(declared => !created.Any(declared.IsSame)))
+        foreach (var declared in old.Except(created))
             await RemoveAsync(client, inputs, declared, cancellationToken);
         return served;
     }
@@ -204,13 +205,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     {
         if (!await client.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
             return;
-        await ActAsync(inputs, declared, "deleted", () => client.DeleteAsync(declared, cancellationToken));
+        await KubernetesFailures.ExplainAsync(
+            inputs.Where, $"{declared.DisplayName} couldn't be deleted",
+            () => client.DeleteAsync(declared, cancellationToken));
     }
-
-    private static Task ActAsync(
-        Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared, string verb, Func<Task> act) =>
-        act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
-            inputs.Where, $"{declared.DisplayName} couldn't be {verb}: {why}."));
 
     private ImmutableArray<KubeObjectRef> CreatedIn(PropertyBag outputs) =>
         outputs.IsEmpty ? [] : [.. Require(InputsIn(outputs)).CreatedObjects];

@@ -12,8 +12,6 @@ internal static class StableIpsObjects
 {
     private const string Label = "redisinfra.io/listed-in";
 
-    public static string ServiceNameOf(string pod) => StableIpsSpec.ServiceOf(pod);
-
     extension(Inputs<StableIpsSpec> inputs)
     {
         /// <summary>The name of this resource in messages.</summary>
@@ -25,7 +23,7 @@ internal static class StableIpsObjects
         public KubeObjectRef List => inputs.ObjectRef("Secret", inputs.Spec.Name);
 
         public KubeObjectRef ObjectRef(string kind, string name) =>
-            new("v1", kind, inputs.Kubernetes.Namespace, name, "");
+            new("v1", kind, inputs.Kubernetes.Namespace, name);
 
         public bool Owns(JsonObject found) => (string?)found["metadata"]?["labels"]?[Label] == inputs.Spec.Name;
 
@@ -42,7 +40,8 @@ internal static class StableIpsObjects
 
             bool IsUpToDate(string pod)
             {
-                if (!ips.TryGetValue(pod, out var ip) || !specs.TryGetValue(ServiceNameOf(pod), out var found))
+                var service = StableIpsSpec.ServiceOf(pod);
+                if (!ips.TryGetValue(pod, out var ip) || !specs.TryGetValue(service, out var found))
                     return false;
                 var declared = inputs.ServiceOf(pod, ip)["spec"]!.AsObject();
                 return declared.All(entry => JsonNode.DeepEquals(entry.Value, found[entry.Key]));
@@ -64,7 +63,7 @@ internal static class StableIpsObjects
             };
             if (ip is not null)
                 spec["clusterIP"] = ip;
-            return inputs.ObjectRef("Service", ServiceNameOf(pod)).With(LabelsOf(inputs.Spec), "spec", spec);
+            return inputs.ObjectRef("Service", StableIpsSpec.ServiceOf(pod)).With(LabelsOf(inputs.Spec), "spec", spec);
         }
     }
 

@@ -67,7 +67,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var address = inputs.ObjectRef("Service", StableIpsObjects.ServiceNameOf(pod));
+        var address = inputs.ObjectRef("Service", StableIpsSpec.ServiceOf(pod));
         var ip = IpOf(await GetOwnAsync(client, inputs, address, cancellationToken)) ?? listedIp;
         try
         {
@@ -81,7 +81,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         }
 
         return IpOf(await client.GetAsync(address, cancellationToken))
-            ?? throw new DiagnosticException(Failed(inputs, "created", $"{address.DisplayName} has no IP"));
+            ?? throw new DiagnosticException(
+                KubernetesErrors.RequestFailed.At(inputs.Where, $"{address.DisplayName} has no IP."));
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
@@ -108,8 +109,5 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     private static string? IpOf(JsonObject? service) => service?.As<V1Service>().Spec?.ClusterIP;
 
     private static Task ActAsync(Inputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
-        act.ExplainedAsync(why => Failed(inputs, verb, why));
-
-    private static Diagnostic Failed(Inputs<StableIpsSpec> inputs, string verb, string why) =>
-        KubernetesErrors.RequestFailed.At(inputs.Where, $"The Services of the members couldn't be {verb}: {why}.");
+        KubernetesFailures.ExplainAsync(inputs.Where, $"The Services of the members couldn't be {verb}", act);
 }

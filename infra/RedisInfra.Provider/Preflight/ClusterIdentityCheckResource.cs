@@ -17,7 +17,7 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
         Change<Inputs<ClusterIdentityCheckSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var mark = new KubeObjectRef("v1", "ConfigMap", inputs.Kubernetes.Namespace, inputs.Spec.Mark, "");
+        var mark = new KubeObjectRef("v1", "ConfigMap", inputs.Kubernetes.Namespace, inputs.Spec.Mark);
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var existing = await client.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Uid is { } uid && uid == inputs.Spec.MarkUid)

@@ -49,7 +49,7 @@ internal static class FailedCreation
             {
                 var secrets = await Concurrently.SelectAsync(
                     uses.SelectMany(use => use.Secrets),
-                    name => client.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name, ""), deadline));
+                    name => client.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name), deadline));
                 var pods = await client.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 var hasPods = pods.Where(pod => PodDiagnosis.DataPvcs(pod).Any())
                     .Any(pod => uses.Any(use => pod.Name().StartsWith(use.PodPrefix, StringComparison.Ordinal)));

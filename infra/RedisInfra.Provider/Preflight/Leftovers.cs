@@ -96,11 +96,11 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
             return;
         foreach (var found in await client.ListAsync(apiVersion, kind, selector, cancellationToken))
         {
-            var objectRef = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name(), "");
+            var objectRef = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name());
             await client.DeleteAsync(objectRef, cancellationToken);
             // cert-manager doesn't delete a Certificate's Secret, which contains a private key.
             if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)
-                await client.DeleteAsync(new("v1", "Secret", objectRef.Namespace, secret, ""), cancellationToken);
+                await client.DeleteAsync(new("v1", "Secret", objectRef.Namespace, secret), cancellationToken);
         }
     }
 }

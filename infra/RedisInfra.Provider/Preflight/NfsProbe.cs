@@ -112,7 +112,7 @@ internal sealed class NfsProbe(
         {
             var found = await client.ListAsync("v1", kind, Selector, cancellationToken);
             await Concurrently.ForEachAsync(found, item => client.DeleteAsync(
-                new KubeObjectRef("v1", kind, item.Namespace() ?? "", item.Name(), ""), cancellationToken));
+                new KubeObjectRef("v1", kind, item.Namespace() ?? "", item.Name()), cancellationToken));
             var wait = new Wait($"each {kind} to be deleted", Timeouts.Leftovers, s_pollInterval, environment.Time);
             await wait.UntilAsync(
                 async () => (await client.ListAsync("v1", kind, Selector, cancellationToken)).Count == 0,

@@ -42,7 +42,7 @@ internal sealed record NfsProbeObjects(IReadOnlyList<JsonObject> Volumes, JsonOb
             {
                 var mount = $"export-{pvcs.Count}";
                 var pvc = new KubeObjectRef(
-                    "v1", "PersistentVolumeClaim", trial.Owner.Namespace, $"{name}-{pvcs.Count}", "");
+                    "v1", "PersistentVolumeClaim", trial.Owner.Namespace, $"{name}-{pvcs.Count}");
                 volumes.Add(Volume(pvc, labels, export, folder));
                 pvcs.Add(pvc.With(JsonSerializer.SerializeToNode(labels)!, "spec", PvcSpec(pvc, export)));
                 var source = new JsonObject { ["claimName"] = pvc.Name };

@@ -158,7 +158,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             },
         };
         var client = await environment.OpenKubernetes(settings, cancellationToken);
-        var address = new KubeObjectRef("v1", "Namespace", "", settings.Namespace, manifest.ToJsonString());
+        var address = new KubeObjectRef("v1", "Namespace", "", settings.Namespace);
         try
         {
             if (await client.GetAsync(address, cancellationToken) is null)

@@ -29,7 +29,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
     /// <summary>The Secret with the assignment; null if no folder outlives its pod.</summary>
     public static KubeObjectRef? SecretOf(DeclaredChange inputs) =>
         inputs.Spec.FoldersSecret is { } name
-            ? new("v1", "Secret", inputs.Kubernetes.Namespace, name, "")
+            ? new("v1", "Secret", inputs.Kubernetes.Namespace, name)
             : null;
 
     /// <summary>Whether the next assignment differs from the current assignment, or none exists yet.</summary>

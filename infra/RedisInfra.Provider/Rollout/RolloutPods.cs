@@ -174,7 +174,7 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
 
-    private KubeObjectRef AddressOf(string pod) => new("v1", "Pod", inputs.Kubernetes.Namespace, pod, "");
+    private KubeObjectRef AddressOf(string pod) => new("v1", "Pod", inputs.Kubernetes.Namespace, pod);
 
     /// <summary>Lists the StatefulSets, once the controller has seen the last change of the declared ones.</summary>
     /// <exception cref="TimeoutException">The controller doesn't see it.</exception>

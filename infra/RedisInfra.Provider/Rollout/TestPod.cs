@@ -44,7 +44,7 @@ internal sealed class TestPod(
         JsonObject pod, Func<CancellationToken, Task<TReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
-        var address = new KubeObjectRef("v1", "Pod", pod.Namespace()!, pod.Name(), "");
+        var address = new KubeObjectRef("v1", "Pod", pod.Namespace()!, pod.Name());
         // A run that was killed may have left a pod with this name. Its deadline has stopped such a pod.
         pod["spec"]!["activeDeadlineSeconds"] = (int)(timeout + s_callTimeout).TotalSeconds;
         await DeleteAsync(address, cancellationToken);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
 using Args = RedisInfra.Components.Credentials.Args;
@@ -13,7 +14,7 @@ internal static class CredentialsObjects
     {
         /// <summary>The address of the Secret.</summary>
         public KubeObjectRef Secret =>
-            new("v1", "Secret", inputs.Kubernetes.Namespace, inputs.Require<string>(nameof(Args.Name)), "");
+            new("v1", "Secret", inputs.Kubernetes.Namespace, inputs.Require<string>(nameof(Args.Name)));
 
         /// <summary>The name of the Secret in messages.</summary>
         public string Where => $"Secret \"{inputs.Secret.Namespace}/{inputs.Secret.Name}\"";
@@ -23,11 +24,11 @@ internal static class CredentialsObjects
             new(Sorted(inputs, nameof(Args.Users)), Sorted(inputs, nameof(Args.Files)));
 
         /// <summary>The Secret with this content.</summary>
-        public KubeObjectRef With(CredentialsContent content)
+        public JsonObject With(CredentialsContent content)
         {
             var secret = inputs.Secret.With(JsonSerializer.SerializeToNode(inputs.Spec.Labels)!, "data", content.Data);
             secret["type"] = "Opaque";
-            return KubeObjectRef.FromManifest(secret);
+            return secret;
         }
     }
 

@@ -123,7 +123,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             var isUnchanged = current?.Revision == revision && change.OldInputs?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
             {
-                var manifest = inputs.With(step).WithOwner(change.Urn.ToString());
+                var manifest = KubeObjectRef.WithOwner(inputs.With(step), change.Urn);
                 await client.WriteAsync(manifest, inputs.Kubernetes, cancellationToken);
                 log.Progress(change.Urn, Progress);
                 var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);

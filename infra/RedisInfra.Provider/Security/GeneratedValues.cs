@@ -29,91 +29,69 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     /// <summary>The copy of a value; null if there is none.</summary>
     public async Task<string?> FindAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken)
     {
-        string? found = null;
-        await UseAsync(
-            settings, "read",
-            (_, values) =>
-            {
-                found = values.GetValueOrDefault(key);
-                return Task.CompletedTask;
-            },
-            cancellationToken);
-        return found;
+        Dictionary<string, string> values = [];
+        await KubernetesFailures.ExplainAsync(
+            SecretRef(settings).DisplayName, "The Secret couldn't be read",
+            async () => values = await ReadAsync(settings, cancellationToken));
+        return values.GetValueOrDefault(key);
     }
 
     public Task KeepAsync(KubernetesSettings settings, string key, string value, CancellationToken cancellationToken) =>
-        ChangeAsync(
-            settings,
-            values =>
-            {
-                values[key] = value;
-                _written.Add((SecretRef(settings), key));
-            },
-            cancellationToken);
+        SetAsync(settings, key, value, cancellationToken);
 
     /// <summary>
     /// Removes the copy of a value, unless this run has written it. Deletes the Secret when it becomes empty.
     /// </summary>
     public Task ForgetAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken) =>
-        ChangeAsync(
-            settings,
-            values =>
-            {
-                if (!_written.Contains((SecretRef(settings), key)))
-                    values.Remove(key);
-            },
-            cancellationToken);
+        SetAsync(settings, key, value: null, cancellationToken);
 
-    private async Task ChangeAsync(
-        KubernetesSettings settings, Action<Dictionary<string, string>> change, CancellationToken cancellationToken)
+    private async Task SetAsync(
+        KubernetesSettings settings, string key, string? value, CancellationToken cancellationToken)
     {
+        var secret = SecretRef(settings);
         await s_writeLock.WaitAsync(cancellationToken);
         try
         {
-            await UseAsync(
-                settings, "changed",
-                (client, values) =>
-                {
-                    change(values);
-                    return values.Count == 0
-                        ? client.DeleteAsync(SecretRef(settings), cancellationToken)
-                        : client.WriteAsync(SecretOf(settings, values), settings, cancellationToken);
-                },
-                cancellationToken);
+            await KubernetesFailures.ExplainAsync(secret.DisplayName, "The Secret couldn't be changed", ChangeAsync);
         }
         finally
         {
             s_writeLock.Release();
         }
+
+        async Task ChangeAsync()
+        {
+            var values = await ReadAsync(settings, cancellationToken);
+            if (value is not null)
+            {
+                values[key] = value;
+                _written.Add((secret, key));
+            }
+            else if (!_written.Contains((secret, key)))
+            {
+                values.Remove(key);
+            }
+
+            var client = await environment.OpenKubernetes(settings, cancellationToken);
+            var manifest = secret.With(DeploymentLabels.Common(settings), "data", ObjectFacts.SecretData(values));
+            if (values.Count == 0)
+                await client.DeleteAsync(secret, cancellationToken);
+            else
+                await client.WriteAsync(manifest, settings, cancellationToken);
+        }
     }
 
-    private Task UseAsync(
-        KubernetesSettings settings, string verb, Func<IKubeClient, Dictionary<string, string>, Task> use,
-        CancellationToken cancellationToken)
+    private async Task<Dictionary<string, string>> ReadAsync(
+        KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        var secretRef = SecretRef(settings);
-        return KubernetesFailures.ExplainedAsync(
-            async () =>
-            {
-                var client = await environment.OpenKubernetes(settings, cancellationToken);
-                var found = await client.GetAsync(secretRef, cancellationToken);
-                if (found is not null && !DeploymentLabels.IsOf(found, settings))
-                {
-                    throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                        secretRef.DisplayName,
-                        "The Secret already exists, and doesn't have the labels of this deployment."));
-                }
-
-                await use(client, new(found?.SecretTexts() ?? []));
-            },
-            why => KubernetesErrors.RequestFailed.At(secretRef.DisplayName, $"The Secret couldn't be {verb}: {why}."));
+        var secret = SecretRef(settings);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        var found = await client.GetAsync(secret, cancellationToken);
+        if (found is null || DeploymentLabels.IsOf(found, settings))
+            return new(found?.SecretTexts() ?? []);
+        throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+            secret.DisplayName, "The Secret already exists, and doesn't have the labels of this deployment."));
     }
 
     private static KubeObjectRef SecretRef(KubernetesSettings settings) => settings.AddressOf("Secret", Role);
-
-    private static JsonObject SecretOf(KubernetesSettings settings, Dictionary<string, string> values) =>
-        SecretRef(settings).With(
-            DeploymentLabels.Common(settings), "data",
-            new JsonObject(values.Select(value => KeyValuePair.Create(
-                value.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(value.Value))))));
 }

@@ -11,7 +11,7 @@ internal static class IssuedCertificateObjects
         public KubeObjectRef Certificate => KubeObjectRef.FromManifest(inputs.Spec.Certificate);
 
         /// <summary>The Secret that cert-manager writes.</summary>
-        public KubeObjectRef Secret => new("v1", "Secret", inputs.Certificate.Namespace, inputs.Certificate.Name, "");
+        public KubeObjectRef Secret => new("v1", "Secret", inputs.Certificate.Namespace, inputs.Certificate.Name);
 
         /// <summary>The name of the Certificate in messages.</summary>
         public string Where => $"Certificate \"{inputs.Certificate.Namespace}/{inputs.Certificate.Name}\"";

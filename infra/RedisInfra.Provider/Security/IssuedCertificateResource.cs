@@ -58,7 +58,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
             if (!await IsServedAsync(client, inputs, cancellationToken))
                 throw new DiagnosticException(NotServed(inputs));
-            var manifest = inputs.Certificate.WithOwner(change.Urn.ToString());
+            var manifest = KubeObjectRef.WithOwner(inputs.Spec.Certificate, change.Urn);
             await client.WriteAsync(manifest, inputs.Kubernetes, cancellationToken);
             var files = await WaitAsync(change, client, cancellationToken);
             change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.CaFile]);
@@ -117,16 +117,6 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",
         remedy: "Install cert-manager, or remove tls.issuer: the deployment then has a CA of its own.");
 
-    private static async Task ActAsync(Inputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act)
-    {
-        try
-        {
-            await act();
-        }
-        catch (KubeException exception)
-        {
-            throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
-                inputs.Where, $"The certificate couldn't be {verb}: {exception.Message.TrimEnd('.')}."));
-        }
-    }
+    private static Task ActAsync(Inputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act) =>
+        KubernetesFailures.ExplainAsync(inputs.Where, $"The certificate couldn't be {verb}", act);
 }

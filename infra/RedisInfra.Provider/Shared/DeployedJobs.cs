@@ -11,7 +11,7 @@ internal static class DeployedJobs
         this IKubeClient client, string @namespace, string name, CancellationToken cancellationToken)
     {
         var cronJob = await client.GetAsync(
-            new(BackupJob.ApiVersion, "CronJob", @namespace, name, ""), cancellationToken);
+            new(BackupJob.ApiVersion, "CronJob", @namespace, name), cancellationToken);
         return cronJob is null ? null : BackupJob.From(cronJob);
     }
 }

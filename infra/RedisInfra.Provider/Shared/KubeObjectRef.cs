@@ -3,9 +3,8 @@ using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>An object as it is declared.</summary>
-/// <param name="Text">The manifest as JSON; "" if the record is only the address of an object.</param>
-internal sealed record KubeObjectRef(string ApiVersion, string Kind, string Namespace, string Name, string Text)
+/// <summary>The address of a Kubernetes object.</summary>
+internal sealed record KubeObjectRef(string ApiVersion, string Kind, string Namespace, string Name)
 {
     /// <summary>The API version and the kind, in the form that the input <c>served</c> uses.</summary>
     public string ServedAs => $"{ApiVersion}/{Kind}";
@@ -13,13 +12,9 @@ internal sealed record KubeObjectRef(string ApiVersion, string Kind, string Name
     /// <summary>The name of the object in messages.</summary>
     public string DisplayName => $"{Kind} {Namespace}/{Name}";
 
-    /// <summary>Whether both are the same object, whatever their content.</summary>
-    public bool IsSame(KubeObjectRef other) =>
-        (ServedAs, Namespace, Name) == (other.ServedAs, other.Namespace, other.Name);
-
     /// <summary>The object that a manifest with a name and a namespace declares.</summary>
     public static KubeObjectRef FromManifest(JsonObject manifest) => new(
-        $"{manifest["apiVersion"]}", manifest.Kind(), manifest.Namespace()!, manifest.Name(), manifest.ToJsonString());
+        $"{manifest["apiVersion"]}", manifest.Kind(), manifest.Namespace()!, manifest.Name());
 
     /// <summary>A manifest for this address, with these labels and one more field, such as the spec.</summary>
     public JsonObject With(JsonNode labels, string field, JsonNode content) => new()
@@ -30,15 +25,13 @@ internal sealed record KubeObjectRef(string ApiVersion, string Kind, string Name
         [field] = content,
     };
 
-    /// <summary>The object to apply: with the annotation that names its owner.</summary>
-    public JsonObject WithOwner(string owner)
+    /// <summary>A copy of a manifest, with the annotation that names its owner.</summary>
+    public static JsonObject WithOwner(JsonObject manifest, string owner)
     {
-        var value = JsonNode.Parse(Text)!.AsObject();
-        var metadata = value["metadata"]!.AsObject();
-        if (metadata["annotations"] is not JsonObject)
-            metadata["annotations"] = new JsonObject();
-        metadata["annotations"]![OwnerMark] = owner;
-        return value;
+        var copy = manifest.DeepClone().AsObject();
+        var annotations = copy["metadata"]!["annotations"] ??= new JsonObject();
+        annotations[OwnerMark] = owner;
+        return copy;
     }
 
     /// <summary>The annotation with the resource that created an object.</summary>

@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -6,8 +7,9 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>How resources that manage Kubernetes objects handle errors of the API server.</summary>
 internal static class KubernetesFailures
 {
-    /// <summary>Turns an error of the API server into a finding. <paramref name="explain"/> gets its text.</summary>
-    public static async Task ExplainedAsync(this Func<Task> requests, Func<string, Diagnostic> explain)
+    /// <summary>Turns an error of the API server into a finding.</summary>
+    /// <param name="failure">What such an error means, for example "The Secret couldn't be deleted".</param>
+    public static async Task ExplainAsync(string where, string failure, Func<Task> requests)
     {
         try
         {
@@ -16,7 +18,8 @@ internal static class KubernetesFailures
         catch (KubeException exception)
         {
             // A failed request says nothing about the objects, so it counts as unreachable and not as refused.
-            throw new UnreachableException(explain(exception.Message.TrimEnd('.')));
+            var text = $"{failure}: {exception.Message.TrimEnd('.')}.";
+            throw new UnreachableException(KubernetesErrors.RequestFailed.At(where, text));
         }
     }
 

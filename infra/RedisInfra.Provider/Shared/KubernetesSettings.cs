@@ -31,7 +31,7 @@ internal sealed record KubernetesSettings(
     public KubeTarget Target => new(Kubeconfig, Context, Namespace) { Identity = Identity };
 
     /// <summary>The address of the deployment's object with this role, which is the last part of its name.</summary>
-    public KubeObjectRef AddressOf(string kind, string role) => new("v1", kind, Namespace, $"{Deployment}-{role}", "");
+    public KubeObjectRef AddressOf(string kind, string role) => new("v1", kind, Namespace, $"{Deployment}-{role}");
 
     /// <summary>The settings in the inputs or outputs of a resource; null if it has none, or they aren't known yet.
     /// </summary>

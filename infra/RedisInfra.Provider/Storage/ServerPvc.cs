@@ -18,7 +18,7 @@ internal sealed record ServerPvc(
     /// <summary>The name of the PVC in messages.</summary>
     public string Where => $"PVC \"{Id}\"";
 
-    public KubeObjectRef ObjectRef => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Pvc.Name, "");
+    public KubeObjectRef ObjectRef => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Pvc.Name);
 
     public bool Owns(JsonObject found) =>
         Labels.All(label => found.Metadata().Labels.Find(label.Key) == label.Value);

@@ -49,7 +49,8 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
             }
             else if (found.Metadata().DeletionTimestamp is not null)
             {
-                throw new DiagnosticException(Failed(inputs, "used", "it is being deleted"));
+                throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
+                    inputs.Where, "The PVC couldn't be used: it is being deleted."));
             }
             else if (isNew)
             {
@@ -97,7 +98,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
         {
             try
             {
-                var objectRef = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                var objectRef = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!);
                 if (await client.GetAsync(objectRef, cancellationToken) is { } found
                     && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
                 {
@@ -117,8 +118,5 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     }
 
     private static Task ActAsync(ServerPvc inputs, string verb, Func<Task> act) =>
-        act.ExplainedAsync(why => Failed(inputs, verb, why));
-
-    private static Diagnostic Failed(ServerPvc inputs, string verb, string why) =>
-        KubernetesErrors.RequestFailed.At(inputs.Where, $"The PVC couldn't be {verb}: {why}.");
+        KubernetesFailures.ExplainAsync(inputs.Where, $"The PVC couldn't be {verb}", act);
 }

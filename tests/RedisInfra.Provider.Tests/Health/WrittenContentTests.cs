@@ -123,7 +123,7 @@ public sealed class WrittenContentTests
         Write(Kinds.Service, "spec", JsonNode.Parse("""{"ports":[{"port":6379},{"port":16379}]}""")!);
 
     private static JsonObject Write(string kind, string field, JsonNode content) =>
-        WrittenContent.On(new KubeObjectRef("v1", kind, "prod", "cache", "").With(new JsonObject(), field, content));
+        WrittenContent.On(new KubeObjectRef("v1", kind, "prod", "cache").With(new JsonObject(), field, content));
 
     private static void SetOwner(JsonObject value, string fields, string manager = "kubectl")
     {
