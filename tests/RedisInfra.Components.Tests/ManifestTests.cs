@@ -4,6 +4,7 @@ using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Components.Tests.Twemproxy;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
@@ -88,7 +89,7 @@ public sealed class ManifestTests
     {
         var pod = new DeclaredPod(new JsonObject(), new JsonObject(), podSpec);
         var mounts = DeclaredPod.Items(DeclaredPod.ServerOf(podSpec)["volumeMounts"]).Select(item => $"{item["name"]}");
-        Assert.Equal(PodResources.ServerOf(pod.TypedSpec)?.Image, spec.Image);
+        Assert.Equal(pod.TypedSpec.Server()?.Image, spec.Image);
         Assert.Equal(PodResources.MemoryLimit(pod.TypedSpec), spec.MemoryLimit);
         Assert.Equal(PodResources.EphemeralLimit(pod.TypedSpec), spec.ToServers().Folder);
         Assert.Equal((string?)pod.VolumeNamed(PodLayout.Assignment)?["secret"]!["secretName"], spec.FoldersSecret);

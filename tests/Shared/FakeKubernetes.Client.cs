@@ -130,8 +130,7 @@ internal sealed partial class FakeKubernetes
                 return false;
             if (options?.Uid is { } uid && uid != found.Uid())
                 return false;
-            if (options is not { DryRun: true })
-                Remove(apiVersion, kind, @namespace, name);
+            Remove(apiVersion, kind, @namespace, name);
             return true;
         }
 

@@ -14,7 +14,4 @@ public sealed record DeleteOptions
 
     /// <value>The seconds that a pod has to stop; null: as the pod declares; 0: none.</value>
     public int? GracePeriodSeconds { get; init; }
-
-    /// <value>Whether the server only checks; default false.</value>
-    public bool DryRun { get; init; }
 }

@@ -27,15 +27,7 @@ public sealed partial class KubeClient
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
         var path = resource.Path(ResolveNamespace(@namespace), name);
-        try
-        {
-            return await SendAsync(
-                HttpMethod.Get, path, null, isIdempotent: true, cancellationToken, accept: AcceptMetadata);
-        }
-        catch (KubeException exception) when (exception.IsNotFound)
-        {
-            return null;
-        }
+        return await TryGetPathAsync(path, cancellationToken, AcceptMetadata);
     }
 
     public async Task<KubeList> ListAsync(
@@ -177,9 +169,6 @@ public sealed partial class KubeClient
 
         if (options.GracePeriodSeconds is not null)
             body["gracePeriodSeconds"] = options.GracePeriodSeconds;
-
-        if (options.DryRun)
-            body["dryRun"] = new JsonArray("All");
 
         if (options.Uid is not null || options.ResourceVersion is not null)
         {

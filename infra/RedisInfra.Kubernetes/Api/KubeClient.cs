@@ -40,7 +40,7 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         _server = new Uri(context.Server.TrimEnd('/') + '/'); // it may have a path
         _time = time;
         _retry = new RetryPolicy(time);
-        _discovery = new Discovery(TryGetPathAsync);
+        _discovery = new Discovery((path, cancellationToken) => TryGetPathAsync(path, cancellationToken));
         Context = context;
         Outages = new NodeOutages(this);
     }
@@ -171,11 +171,12 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
 
     private static bool IsReadyNode(JsonObject node) => node.As<V1Node>().ToObserved().IsReady;
 
-    private async Task<JsonObject?> TryGetPathAsync(string path, CancellationToken cancellationToken)
+    private async Task<JsonObject?> TryGetPathAsync(
+        string path, CancellationToken cancellationToken, string accept = MediaTypeNames.Application.Json)
     {
         try
         {
-            return await SendAsync(HttpMethod.Get, path, null, isIdempotent: true, cancellationToken);
+            return await SendAsync(HttpMethod.Get, path, null, isIdempotent: true, cancellationToken, accept: accept);
         }
         catch (KubeException exception) when (exception.IsNotFound)
         {

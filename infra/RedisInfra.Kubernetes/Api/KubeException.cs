@@ -63,13 +63,6 @@ public sealed class KubeException : Exception
                 ? fallback : redact(text));
         }
 
-        return From(answer, status, fallback, redact);
-    }
-
-    /// <summary>Reads a Status object.</summary>
-    internal static KubeException From(
-        JsonObject answer, HttpStatusCode status, string fallback, Func<string, string> redact)
-    {
         var causes = (answer["details"]?["causes"] as JsonArray ?? []).OfType<JsonObject>()
             .Select(cause => new KubeCause(
                 (string?)cause["field"], (string?)cause["reason"] ?? "", redact((string?)cause["message"] ?? "")))

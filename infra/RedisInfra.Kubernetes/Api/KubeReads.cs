@@ -32,4 +32,19 @@ public static class KubeReads
         var list = await client.ListAsync(apiVersion, kind, @namespace, new KubeSelector(labels), cancellationToken);
         return [.. list.Items.Select(item => item.As<T>())];
     }
+
+    /// <summary>Lists a kind whose RBAC permission is optional; null without that permission.</summary>
+    public static async Task<IReadOnlyList<T>?> ListIfAllowedAsync<T>(
+        this IKubeClient client, string? @namespace, CancellationToken cancellationToken)
+        where T : class, IKubernetesObject<V1ObjectMeta>
+    {
+        try
+        {
+            return await client.ListAsync<T>(@namespace, labels: null, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.IsForbidden)
+        {
+            return null;
+        }
+    }
 }

@@ -29,6 +29,14 @@ public static class ModelParts
     /// <summary>Whether the pod's containers have ended and won't be started again.</summary>
     public static bool HasEnded(this V1Pod pod) => pod.Status?.Phase is "Succeeded" or "Failed";
 
+    /// <summary>The container that runs the server; null if there is none.</summary>
+    public static V1Container? Server(this V1PodSpec? spec)
+    {
+        var containers = spec?.Containers ?? [];
+        var name = ServerContainers.Among(containers.Select(container => container.Name));
+        return containers.FirstOrDefault(container => container.Name == name);
+    }
+
     /// <summary>The name of the container that runs the server; "" if no container has the name of a server.</summary>
     public static string ServerContainer(this V1Pod pod) =>
         ServerContainers.Among(pod.Containers().Select(container => container.Name));

@@ -122,7 +122,8 @@ public sealed class NodeList(IEnumerable<V1Node> nodes)
         return reachable.All(own.DomainOf(FailureDomainKind.Zone).Contains) ? FailureDomainKind.Zone : null;
     }
 
-    private static SpreadNeed NeedsOf(V1PodSpec pod) => new("", 1, "")
+    /// <summary>The node selector and the tolerations of a pod.</summary>
+    public static SpreadNeed NeedsOf(V1PodSpec pod) => new("", 1, "")
     {
         NodeSelector = pod.NodeSelector.OrEmpty().ToImmutableDictionary(),
         Tolerations = [.. (pod.Tolerations ?? []).Select(ToToleration)],

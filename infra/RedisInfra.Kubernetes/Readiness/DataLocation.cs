@@ -21,7 +21,7 @@ public static class DataLocation
     /// <param name="pod">The name of the pod, after which a StatefulSet names its PVCs.</param>
     public static string Describe(V1PodSpec? spec, string pod)
     {
-        if (spec is null || ServerOf(spec) is not { } server)
+        if (spec is null || spec.Server() is not { } server)
             return "";
 
         var folders = DataMounts(server).Select(mount => DescribeMount(mount, VolumeOf(mount, spec), server, pod));
@@ -32,7 +32,7 @@ public static class DataLocation
     /// <summary>Whether some of the server's files are in a place that a pod with the same spec may not get.</summary>
     internal static bool IsBoundToPod(V1PodSpec? spec)
     {
-        if (spec is null || ServerOf(spec) is not { } server)
+        if (spec is null || spec.Server() is not { } server)
             return false;
 
         var leavesDataFolder = FileOptions(server).Any(
@@ -43,13 +43,6 @@ public static class DataLocation
     /// <summary>A hostPath outlives its pod, but the next pod may run on another node.</summary>
     private static bool IsLeftBehind(V1Volume? volume) =>
         volume is { EmptyDir: not null } or { Ephemeral: not null } or { Csi: not null } or { HostPath: not null };
-
-    private static V1Container? ServerOf(V1PodSpec spec)
-    {
-        var containers = spec.Containers ?? [];
-        var name = ServerContainers.Among(containers.Select(container => container.Name));
-        return containers.FirstOrDefault(container => container.Name == name);
-    }
 
     /// <summary>The server's mounts at, below or above its data folders.</summary>
     private static IEnumerable<V1VolumeMount> DataMounts(V1Container server)

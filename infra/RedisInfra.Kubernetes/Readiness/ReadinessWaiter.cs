@@ -25,48 +25,40 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         if (!ReadinessRules.Waits(target))
             return target;
 
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var run = new WaitRun(client, target, ended.Token);
+        await using var run = new WaitRun(client, target, cancellationToken);
         var clock = new GraceClock(_options);
         var progress = new ProgressReport(report);
         var start = _time.GetTimestamp();
         var timeout = _options.TimeoutOf(target);
-        try
+        while (true)
         {
-            while (true)
+            var elapsed = _time.GetElapsedTime(start);
+            var next = timeout;
+            if (await run.SnapshotAsync(cancellationToken) is { } snapshot)
             {
-                var elapsed = _time.GetElapsedTime(start);
-                var next = timeout;
-                if (await run.SnapshotAsync(cancellationToken) is { } snapshot)
-                {
-                    var (live, related) = snapshot;
-                    var state = ReadinessRules.Check(live, related with { Waited = elapsed });
-                    if (state.IsReady || _options.IsDone(live))
-                        return live;
+                var (live, related) = snapshot;
+                var state = ReadinessRules.Check(live, related with { Waited = elapsed });
+                if (state.IsReady || _options.IsDone(live))
+                    return live;
 
-                    progress.Update(state);
-                    var (expired, due) = clock.Update(state.Reasons, elapsed);
-                    if (expired.Count > 0 || elapsed >= timeout)
-                        throw await GiveUpAsync(live, state, expired, elapsed, cancellationToken);
+                progress.Update(state);
+                var (expired, due) = clock.Update(state.Reasons, elapsed);
+                if (expired.Count > 0 || elapsed >= timeout)
+                    throw await GiveUpAsync(live, state, expired, elapsed, cancellationToken);
 
-                    next = due is { } early && early < timeout ? early : timeout;
-                    // The message about a load balancer changes at this time, even if no object does.
-                    var adviceAt = ReadinessRules.UsualLoadBalancerDelay;
-                    if (elapsed < adviceAt && adviceAt < next)
-                        next = adviceAt;
-                }
-                else if (elapsed >= timeout)
-                {
-                    throw await GiveUpAsync(
-                        target, ReadinessState.Waiting("its state couldn't be read"), [], elapsed, cancellationToken);
-                }
-
-                await run.ChangedAsync(next - elapsed, _time, cancellationToken);
+                next = due is { } early && early < timeout ? early : timeout;
+                // The message about a load balancer changes at this time, even if no object does.
+                var adviceAt = ReadinessRules.UsualLoadBalancerDelay;
+                if (elapsed < adviceAt && adviceAt < next)
+                    next = adviceAt;
             }
-        }
-        finally
-        {
-            await ended.CancelAsync();
+            else if (elapsed >= timeout)
+            {
+                throw await GiveUpAsync(
+                    target, ReadinessState.Waiting("its state couldn't be read"), [], elapsed, cancellationToken);
+            }
+
+            await run.ChangedAsync(next - elapsed, _time, cancellationToken);
         }
     }
 

@@ -18,11 +18,12 @@ public static class ClientPods
         this IKubeClient client, PodDirectory directory, IReadOnlyList<Alias> aliases, ClientAdmission? admission,
         CancellationToken cancellationToken)
     {
-        var allPods = await TryListAsync<V1Pod>(client, cancellationToken);
+        var allPods = await client.ListIfAllowedAsync<V1Pod>(AllNamespaces, cancellationToken);
         var pods = allPods ?? await client.ListAsync<V1Pod>(directory.Namespace, null, cancellationToken);
 
         var needsLabels = admission is not null && admission.Pods.Any(admitted => admitted.NeedsNamespaceLabels);
-        var namespaces = needsLabels ? await TryListAsync<V1Namespace>(client, cancellationToken) : null;
+        var namespaces = needsLabels
+            ? await client.ListIfAllowedAsync<V1Namespace>(AllNamespaces, cancellationToken) : null;
         var labels = (namespaces ?? []).ToDictionary(item => item.Name(), item => item.Labels().OrEmpty());
 
         // Another pod may already have the IP of a pod that has ended.
@@ -49,20 +50,5 @@ public static class ClientPods
     {
         var commandLine = string.Join(' ', (container.Command ?? []).Concat(container.Args ?? []));
         return (container.Env ?? []).Select(variable => $"{variable.Name}={variable.Value}").Append(commandLine);
-    }
-
-    /// <summary>Null without the RBAC permission.</summary>
-    private static async Task<IReadOnlyList<T>?> TryListAsync<T>(
-        IKubeClient client, CancellationToken cancellationToken)
-        where T : class, IKubernetesObject<V1ObjectMeta>
-    {
-        try
-        {
-            return await client.ListAsync<T>(AllNamespaces, null, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return null;
-        }
     }
 }

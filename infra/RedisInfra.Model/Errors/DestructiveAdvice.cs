@@ -34,14 +34,6 @@ public static class DestructiveAdvice
         otherwise: $"It isn't known whether the last copy of some keys is on {member}. Check that with DBSIZE and "
             + $"INFO replication: see {Guide}#reset-a-member");
 
-    /// <summary>Advice for a member whose volume is in the way.</summary>
-    /// <param name="member">The member, or a phrase for several.</param>
-    /// <param name="evidence">What shows that the data on its volume isn't needed.</param>
-    public static string DeleteVolume(string member, Evidence evidence) => Choose(
-        evidence,
-        step: $"Delete the PVC and the pod of {member}",
-        otherwise: AgentAdvice.CheckVolume(member));
-
     /// <summary>Advice for members that share a node or zone which their volumes can't leave.</summary>
     public static string ReplacePinnedVolume() =>
         "One member needs a new volume elsewhere, which is only safe for a replica whose master has all data: see "

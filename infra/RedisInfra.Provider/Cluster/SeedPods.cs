@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -27,15 +28,6 @@ internal static class SeedPods
         };
         var pods = await client.ListAsync<V1Pod>(null, $"{Labels.Seed}={opposite}", cancellationToken);
         foreach (var name in pods.Select(pod => pod.Name()).Intersect(names))
-        {
-            try
-            {
-                await client.PatchAsync("v1", "Pod", null, name, patch, null, cancellationToken);
-            }
-            catch (KubeException exception) when (exception.IsNotFound)
-            {
-                // The pod has just been deleted.
-            }
-        }
+            await client.PatchIfExistsAsync("Pod", null, name, patch, null, cancellationToken);
     }
 }

@@ -3,8 +3,10 @@ using System.Security.Cryptography.X509Certificates;
 using k8s.Models;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Health;
@@ -27,8 +29,7 @@ internal static class ServedCertificates
         var bindings = declaration.OfKind(Kinds.Secret)
             .Select(declared => observation.Find(Kinds.Secret, declared.Name)).OfType<ObservedObject>()
             .Where(IsBindingWithTls).ToList();
-        var mounted = pods.SelectMany(pod => pod.Volumes()).Where(volume => volume.Name == PodLayout.Access)
-            .SelectMany(CertificatesIn).Distinct();
+        var mounted = pods.SelectMany(PodAgent.AccessSecrets).SelectMany(CertificatesIn).Distinct();
         var served = mounted.Select(source => Read(source, observation, bindings)).OfType<ServedCertificate>();
         var hosts = bindings.Select(binding => binding.Content.SecretText("host")).OfType<string>().Distinct();
         return observation with { ServedCertificates = [.. served], BindingHosts = [.. hosts] };
@@ -37,16 +38,8 @@ internal static class ServedCertificates
     private static bool IsBindingWithTls(ObservedObject secret) =>
         (string?)secret.Content["type"] == BindingType && secret.Content.SecretText("ssl") == "true";
 
-    private static IEnumerable<Source> CertificatesIn(V1Volume volume)
-    {
-        if (volume.Secret is { } plain)
-            return CertificatesIn(plain.SecretName, plain.Items);
-        return (volume.Projected?.Sources ?? []).Select(source => source.Secret).OfType<V1SecretProjection>()
-            .SelectMany(projected => CertificatesIn(projected.Name, projected.Items));
-    }
-
-    private static IEnumerable<Source> CertificatesIn(string secret, IList<V1KeyToPath>? items) =>
-        (items ?? []).Where(item => item.Path == CertificateFile).Select(item => new Source(secret, item.Key));
+    private static IEnumerable<Source> CertificatesIn(MountedSecret secret) =>
+        secret.Files.Where(file => file.Path == CertificateFile).Select(file => new Source(secret.Name, file.Key));
 
     /// <summary>Null without TLS, and for text that isn't a certificate, which the servers refuse to load.</summary>
     private static ServedCertificate? Read(Source source, Observation observation, List<ObservedObject> bindings)

@@ -28,16 +28,17 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var hosts = await Concurrently.SelectAsync(
             services, service => WaitAsync(change, client, service, cancellationToken));
-        var addresses = services.Zip(hosts, Address).ToList();
+        var addresses = services.Zip(hosts, (service, host) => new Address(service, host)).ToList();
+        var earlier = change.OldOutputs.Read<Address[]>("addresses") ?? [];
         // Keep the address of a leaving member while its Service exists: the member may still have slots, and its
         // Service is deleted after its pod.
-        foreach (var (service, host) in Earlier(change).Where(old => !services.Contains(old.Service)))
+        foreach (var (service, host) in earlier.Where(old => !services.Contains(old.Service)))
         {
             if (await ReadAsync(inputs, client, service, cancellationToken) is not null)
-                addresses.Add(Address(service, host));
+                addresses.Add(new(service, host));
         }
 
-        change.Outputs["addresses"] = PropertyValues.List(addresses);
+        change.Outputs["addresses"] = InputValues.Write(addresses);
     }
 
     private async Task<string> WaitAsync(
@@ -92,20 +93,6 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
             .Select(ingress => ingress.Ip ?? ingress.Hostname)
             .FirstOrDefault(host => !string.IsNullOrEmpty(host) && !host.Contains(':', StringComparison.Ordinal));
 
-    private static IEnumerable<(string Service, string Host)> Earlier(Change<Inputs<LoadBalancerAddressesSpec>> change)
-    {
-        if (change.OldOutputs.Find("addresses") is not { } old || !old.TryGetArray(out var items))
-            yield break;
-        foreach (var item in items)
-        {
-            if (item.TryGetMap(out var map) && map["service"].TryGetString(out var service)
-                && map["host"].TryGetString(out var host))
-            {
-                yield return (service, host);
-            }
-        }
-    }
-
-    private static PropertyValue Address(string service, string host) =>
-        PropertyValues.Map(("service", new PropertyValue(service)), ("host", new PropertyValue(host)));
+    /// <summary>An entry of the output <c>addresses</c>.</summary>
+    private sealed record Address(string Service, string Host);
 }

@@ -27,15 +27,15 @@ internal static class ForeignObjects
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
             // A deployment only needs access to the kinds that it has itself. The pods are checked in any case.
-            var sets = await client.ListIfAllowedAsync<V1StatefulSet>(cancellationToken) ?? [];
+            var sets = await client.ListIfAllowedAsync<V1StatefulSet>(null, cancellationToken) ?? [];
             found.AddRange(sets.Select(set => FromWorkload(set, set.Spec?.Selector, set.Spec?.Template)));
-            var deployments = await client.ListIfAllowedAsync<V1Deployment>(cancellationToken) ?? [];
+            var deployments = await client.ListIfAllowedAsync<V1Deployment>(null, cancellationToken) ?? [];
             found.AddRange(deployments.Select(item => FromWorkload(item, item.Spec?.Selector, item.Spec?.Template)));
             var services = await client.ListAsync<V1Service>(null, cancellationToken);
             found.AddRange(services.Select(FromService));
-            var policies = await client.ListIfAllowedAsync<V1NetworkPolicy>(cancellationToken) ?? [];
+            var policies = await client.ListIfAllowedAsync<V1NetworkPolicy>(null, cancellationToken) ?? [];
             found.AddRange(policies.Select(policy => FromPolicy(policy, policy.Spec?.PodSelector)));
-            var budgets = await client.ListIfAllowedAsync<V1PodDisruptionBudget>(cancellationToken) ?? [];
+            var budgets = await client.ListIfAllowedAsync<V1PodDisruptionBudget>(null, cancellationToken) ?? [];
             found.AddRange(budgets.Select(budget => FromPolicy(budget, budget.Spec?.Selector)));
         }
 

@@ -108,22 +108,11 @@ internal sealed class MoveWork(
     {
         var name = replacement.Name();
         var nodes = MovablePods.NodesOf(found.Group.Replace(found.Pod, replacement));
-        var manifest = new JsonObject
-        {
-            ["apiVersion"] = "v1",
-            ["kind"] = "Pod",
-            ["metadata"] = new JsonObject
-            {
-                ["name"] = name,
-                ["namespace"] = _kubernetes.Namespace,
-                ["uid"] = replacement.Uid(),
-                ["annotations"] = new JsonObject { [MovablePods.FailedMoveAnnotation] = nodes },
-            },
-        };
+        var patch = MergePatch.Annotations(new JsonObject { [MovablePods.FailedMoveAnnotation] = nodes });
+        patch["metadata"]!["uid"] = replacement.Uid();
 
-        // The pod must not get the labels of the objects that the provider owns.
         var client = await environment.OpenKubernetes(_kubernetes, cancellationToken);
-        await client.ApplyAsync(manifest, new ApplyOptions { Force = true }, cancellationToken);
+        await client.PatchAsync("v1", "Pod", _kubernetes.Namespace, name, patch, null, cancellationToken);
 
         var better = Amounts.List(found.Move.Destinations.Select(place => place.Node));
         var warning = PlacementErrors.MoveFailed.At(

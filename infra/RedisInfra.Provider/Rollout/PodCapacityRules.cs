@@ -101,11 +101,7 @@ internal static class PodCapacityRules
     public static string? MissingNode(DeclaredPod declared, IEnumerable<V1Node> nodes)
     {
         var newSpec = declared.TypedSpec;
-        var needs = new SpreadNeed("", 1, "")
-        {
-            NodeSelector = newSpec.NodeSelector.OrEmpty().ToImmutableDictionary(),
-            Tolerations = [.. Tolerations(newSpec)],
-        };
+        var needs = NodeList.NeedsOf(newSpec);
         var usable = nodes.Select(NodeModels.ToObserved).Where(node => node.Accepts(needs)).ToList();
         if (usable.Any(node => s_resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name))))
             return null;

@@ -8,16 +8,8 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Reads what a declared or a running pod needs. Memory is in bytes, and CPU in cores. Pure.</summary>
 internal static class PodResources
 {
-    /// <summary>The container that runs the server; null if there is none.</summary>
-    public static V1Container? ServerOf(V1PodSpec? spec)
-    {
-        var containers = spec?.Containers ?? [];
-        var name = ServerContainers.Among(containers.Select(container => container.Name));
-        return containers.FirstOrDefault(container => container.Name == name);
-    }
-
     /// <summary>The memory limit of the server's container; 0 if it has none.</summary>
-    public static decimal MemoryLimit(V1PodSpec? spec) => Amount(ServerOf(spec), "limits", "memory");
+    public static decimal MemoryLimit(V1PodSpec? spec) => Amount(spec.Server(), "limits", "memory");
 
     /// <summary>
     /// The sum of "requests" or of "limits" over all containers that run together. A container that isn't declared

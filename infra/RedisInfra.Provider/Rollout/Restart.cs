@@ -1,6 +1,7 @@
 using k8s.Models;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
@@ -79,7 +80,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
         }
     }
 
-    private bool HasNewImage => IsNew(spec => PodResources.ServerOf(spec)?.Image);
+    private bool HasNewImage => IsNew(spec => spec.Server()?.Image);
 
     private bool HasNewAgent => IsNew(AgentProgram) || IsNew(spec => PodAgent.ContainerIn(spec)?.Image);
 

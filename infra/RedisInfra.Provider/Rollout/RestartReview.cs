@@ -44,10 +44,10 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
         if (declaresUser && inputs.Spec.Volumes.Any(volume => !volume.IsEphemeral))
             risks.Add(PodCapacityRules.OtherUser(inputs.Spec, inputs.Pod, restarting));
-        if (await client.ListIfAllowedAsync<V1ResourceQuota>(cancellationToken) is { } quotas)
+        if (await client.ListIfAllowedAsync<V1ResourceQuota>(null, cancellationToken) is { } quotas)
             risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
-        if (needsOtherNodes && await client.ListIfAllowedAsync<V1Node>(cancellationToken) is { } nodes)
+        if (needsOtherNodes && await client.ListIfAllowedAsync<V1Node>(null, cancellationToken) is { } nodes)
             restart = restart with { MissingNode = PodCapacityRules.MissingNode(inputs.Pod, nodes) };
         return restart with { Risks = [.. risks.OfType<Risk>()] };
     }

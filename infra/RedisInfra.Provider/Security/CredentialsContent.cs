@@ -127,14 +127,11 @@ internal sealed record CredentialsContent(
     }
 
     /// <summary>The data of the Secret. The revision is a whole line, because the shell's read expects one.</summary>
-    public JsonObject Data => new(Users.Concat(Files).Append(new(RevisionFile, Line)).Select(
-        file => KeyValuePair.Create(file.Key, (JsonNode?)Encoded(file.Value))));
+    public JsonObject Data => ObjectFacts.SecretData([.. Users, .. Files, new(RevisionFile, $"{Revision}\n")]);
 
     /// <summary>Whether a Secret has this content.</summary>
     public bool IsIn(JsonObject secret) =>
         Data.All(file => ((string?)secret["data"]?[file.Key] ?? "") == (string?)file.Value);
-
-    private string Line => Revision + "\n";
 
     /// <summary>Reads a Secret.</summary>
     /// <param name="secret">The Secret.</param>
@@ -150,6 +147,4 @@ internal sealed record CredentialsContent(
 
     private static string Joined(char separator, string old, string desired) =>
         string.Join(separator, desired.Split(separator).Union(old.Split(separator))).Trim(separator);
-
-    private static string Encoded(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 }

@@ -92,18 +92,4 @@ internal static class MissingAnswers
             reason => Task.FromResult(why = reason.Text), cancellationToken);
         return reply ?? new AgentReply(AgentOutcome.Unavailable, why);
     }
-
-    /// <summary>Lists a kind whose RBAC permission is optional; null without that permission.</summary>
-    public static async Task<IReadOnlyList<T>?> ListIfAllowedAsync<T>(
-        this IKubeClient client, CancellationToken cancellationToken) where T : class, IKubernetesObject<V1ObjectMeta>
-    {
-        try
-        {
-            return await client.ListAsync<T>(null, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return null;
-        }
-    }
 }

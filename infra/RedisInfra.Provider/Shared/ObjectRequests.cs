@@ -3,6 +3,7 @@ using k8s;
 using k8s.Models;
 using RedisInfra.Contract.Storage;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -43,6 +44,22 @@ internal static class ObjectRequests
     {
         var marked = WrittenContent.On(DeploymentLabels.On(manifest, settings));
         return client.ApplyAsync(marked, new ApplyOptions { Force = true }, cancellationToken);
+    }
+
+    /// <summary>Sends a merge patch. An object that was deleted meanwhile needs no change.</summary>
+    public static async Task PatchIfExistsAsync(
+        this IKubeClient client, string kind, string? @namespace, string name, JsonObject patch, ApplyOptions? options,
+        CancellationToken cancellationToken)
+    {
+        var apiVersion = Kinds.ApiVersionOf(kind);
+        try
+        {
+            await client.PatchAsync(apiVersion, kind, @namespace, name, patch, options, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.IsNotFound)
+        {
+            // There is nothing left to change.
+        }
     }
 
     /// <exception cref="KubeException">The API server would refuse the object.</exception>

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 
@@ -69,18 +70,11 @@ internal static class PodCalls
     /// A string that is different each time. It is written to an annotation, because any change of the pod makes the
     /// kubelet refresh its volumes.
     /// </param>
-    public static async Task RefreshPodAsync(
+    public static Task RefreshPodAsync(
         this IKubeClient client, string pod, string mark, CancellationToken cancellationToken)
     {
         var patch = MergePatch.Annotations(new JsonObject { ["redisinfra.io/refreshed"] = mark });
-        try
-        {
-            await client.PatchAsync("v1", "Pod", null, pod, patch, null, cancellationToken);
-        }
-        catch (KubeException exception) when (exception.IsNotFound)
-        {
-            // A new pod mounts the current content.
-        }
+        return client.PatchIfExistsAsync(Kinds.Pod, null, pod, patch, null, cancellationToken);
     }
 
     /// <summary>Deletes the pod with this UID, if it exists. Another pod that has its name by now stays.</summary>

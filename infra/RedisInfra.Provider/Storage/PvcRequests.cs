@@ -11,7 +11,6 @@ namespace RedisInfra.Provider.Storage;
 /// <summary>The requests that growing the PVCs of a namespace needs.</summary>
 internal static class PvcRequests
 {
-    private const string PvcKind = "PersistentVolumeClaim";
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
 
@@ -37,16 +36,12 @@ internal static class PvcRequests
     }
 
     public static Task GrowPvcAsync(
-        this IKubeClient client, string pvc, string size, CancellationToken cancellationToken) => client.PatchAsync(
-        "v1", PvcKind, null, pvc,
-        new JsonObject
-        {
-            ["spec"] = new JsonObject
-            {
-                ["resources"] = new JsonObject { ["requests"] = new JsonObject { ["storage"] = size } },
-            },
-        },
-        null, cancellationToken);
+        this IKubeClient client, string pvc, string size, CancellationToken cancellationToken)
+    {
+        var resources = new JsonObject { ["requests"] = new JsonObject { ["storage"] = size } };
+        var patch = new JsonObject { ["spec"] = new JsonObject { ["resources"] = resources } };
+        return client.PatchIfExistsAsync("PersistentVolumeClaim", null, pvc, patch, null, cancellationToken);
+    }
 
     /// <summary>Deletes a StatefulSet, if it exists, and orphans its pods. Returns when it is gone.</summary>
     public static async Task DeleteKeepingPodsAsync(

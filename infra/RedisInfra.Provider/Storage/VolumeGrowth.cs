@@ -25,7 +25,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         CancellationToken cancellationToken)
     {
         var existing = await client.FindPvcsAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
-        var classes = existing.Count > 0 ? await client.ListIfAllowedAsync<V1StorageClass>(cancellationToken) : null;
+        var classes = existing.Count > 0 ? await client.ListIfAllowedAsync<V1StorageClass>(null, cancellationToken) : null;
         return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
             Pvcs = [.. existing],
@@ -137,14 +137,10 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         {
             await act();
         }
-        catch (KubeException exception) when (!exception.IsNotFound)
+        catch (KubeException exception)
         {
             throw new DiagnosticException(KubernetesErrors.RequestFailed.At(
                 inputs.Where, $"{what}: {exception.Message.TrimEnd('.')}."));
-        }
-        catch (KubeException)
-        {
-            // Somebody deleted it, so there is nothing to change any more.
         }
     }
 }

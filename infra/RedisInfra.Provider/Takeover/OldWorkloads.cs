@@ -6,6 +6,7 @@ using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Takeover;
@@ -190,17 +191,7 @@ internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimePr
     private Task<JsonObject?> GetAsync(string kind, string name, CancellationToken cancellationToken) =>
         client.GetAsync(Kinds.ApiVersionOf(kind), kind, @namespace, name, cancellationToken);
 
-    private async Task PatchAsync(
-        string kind, JsonObject found, JsonObject patch, ApplyOptions options, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await client.PatchAsync(
-                Kinds.ApiVersionOf(kind), kind, @namespace, found.Name(), patch, options, cancellationToken);
-        }
-        catch (KubeException failure) when (failure.IsNotFound)
-        {
-            // An object that was deleted meanwhile needs no change.
-        }
-    }
+    private Task PatchAsync(
+        string kind, JsonObject found, JsonObject patch, ApplyOptions options, CancellationToken cancellationToken) =>
+        client.PatchIfExistsAsync(kind, @namespace, found.Name(), patch, options, cancellationToken);
 }

@@ -9,7 +9,6 @@ public class DestructiveAdviceTests
     {
         ["FLUSHALL"] = DestructiveAdvice.EmptyServer,
         ["CLUSTER RESET"] = DestructiveAdvice.ResetMember,
-        ["Delete the PVC"] = DestructiveAdvice.DeleteVolume,
         ["kubectl delete pod"] = DestructiveAdvice.DeletePod,
     };
 

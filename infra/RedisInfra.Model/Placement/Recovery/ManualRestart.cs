@@ -32,8 +32,7 @@ public static class ManualRestart
     /// <summary>The findings that a broken pod causes. Such a pod serves nobody, and a restart may repair it.</summary>
     private static readonly DiagnosticDescriptor[] s_causedByBrokenPod =
     [
-        HealthErrors.PodNotReady, HealthErrors.RefusesClients, HealthErrors.NotServing, HealthErrors.NotServing,
-        HealthErrors.TopologyDiffers,
+        HealthErrors.PodNotReady, HealthErrors.RefusesClients, HealthErrors.NotServing, HealthErrors.TopologyDiffers,
     ];
 
     /// <summary>The pods in the order in which they restart, one after another.</summary>
