@@ -36,9 +36,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public RedisInfraProvider(IEngine engine, ProviderEnvironment environment)
     {
         var log = new EngineLog(engine);
-        var pins = new ClusterPins();
-        _guard = new IdentityGuard(environment, log, pins);
-        environment = pins.Pinned(environment);
+        _guard = new IdentityGuard(environment, log);
+        environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync };
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [

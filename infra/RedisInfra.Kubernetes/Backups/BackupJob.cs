@@ -43,6 +43,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// </summary>
     public string? Owner { get; init; }
 
+    /// <summary>Whether the CronJob from which the Job was read is suspended.</summary>
+    public bool IsSuspended { get; private init; }
+
     /// <summary>
     /// Whether the Job is named exactly <see cref="Name"/>, without a random suffix, and stays until somebody deletes
     /// it. A later run then waits for the same Job, unless that Job has failed or is still running with a different
@@ -82,7 +85,11 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     /// <summary>The Job of a CronJob.</summary>
     public static BackupJob From(JsonObject cronJob) =>
-        new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!) { Owner = cronJob.Uid() };
+        new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!)
+        {
+            Owner = cronJob.Uid(),
+            IsSuspended = (bool?)cronJob.At("spec", "suspend") is true,
+        };
 
     /// <summary>Whether a Job in the cluster has succeeded.</summary>
     public static bool HasSucceeded(V1Job job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");

@@ -173,7 +173,9 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var inputs = change.Inputs;
         if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
         {
-            await StuckBackupJobs.DeleteAsync(client, inputs.Job.Namespace, stuck, cancellationToken);
+            // Their pods stay until their nodes confirm that the pods have stopped.
+            foreach (var job in stuck.Select(pod => pod.Job).OfType<string>().Distinct())
+                await client.DeleteAsync(new("batch/v1", "Job", inputs.Job.Namespace, job), cancellationToken);
             var warning = stuck.Warning(
                 $"CronJob {inputs.Job.Name}", "The Jobs of these pods were deleted, so that backups start again.");
             await log.WarnAsync(change.Urn, warning.ToString());
@@ -233,7 +235,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 return null;
 
             // Other resources refuse to change the data of stopped servers, so only a consent or a key is new.
-            if (await StoppedBackups.AreStoppedAsync(client, declared, pods, cancellationToken))
+            if (deployed.IsStopped(pods))
                 return null;
             var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
             var now = environment.Time.GetUtcNow() + client.ClockOffset;

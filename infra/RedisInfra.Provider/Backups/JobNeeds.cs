@@ -22,15 +22,12 @@ internal static class JobNeeds
             var found = await client.GetAsync(objectRef, cancellationToken);
             if (found is null)
                 missing.Add(Missing(objectRef, $"{job.Name} needs this object, which doesn't exist."));
-            else if (need.Key is { } key && !HasEntry(found, key))
+            else if (need.Key is { } key && string.IsNullOrEmpty(found.SecretText(key)))
                 missing.Add(Missing(objectRef, $"{job.Name} needs the entry \"{key}\", which is missing or empty."));
         }
 
         return [.. missing.Distinct()];
     }
-
-    private static bool HasEntry(JsonObject secret, string key) =>
-        secret.SecretTexts().Any(entry => entry.Key == key && entry.Value != "");
 
     private static Diagnostic Missing(KubeObjectRef objectRef, string text)
     {

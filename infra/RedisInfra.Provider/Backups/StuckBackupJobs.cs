@@ -34,15 +34,6 @@ internal static class StuckBackupJobs
         return stuck;
     }
 
-    /// <summary>Deletes the Jobs. Their pods stay until their nodes confirm that the pods have stopped.</summary>
-    public static async Task DeleteAsync(
-        IKubeClient client, string @namespace, IEnumerable<AbsentPod> stuck,
-        CancellationToken cancellationToken)
-    {
-        foreach (var name in stuck.Select(pod => pod.Job).OfType<string>().Distinct())
-            await client.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name), cancellationToken);
-    }
-
     /// <summary>Whether a Job of that CronJob, of its test or of its check for held backups fails to finish.</summary>
     public static bool IsStuck(V1Job job, string cronJob)
     {

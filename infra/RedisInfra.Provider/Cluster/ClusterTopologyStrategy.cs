@@ -168,8 +168,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };
     }
 
-    private static bool? WasAdopted(PropertyBag outputs) =>
-        outputs.Find("adopted") is { } value && value.TryGetBool(out var adopted) ? adopted : null;
+    private static bool? WasAdopted(PropertyBag outputs) => outputs.Read<bool?>("adopted");
 
     private async Task ReconcileAroundAbsentAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {

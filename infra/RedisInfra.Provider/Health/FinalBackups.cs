@@ -22,7 +22,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
 {
     /// <summary>Whether the user has given up a backup.</summary>
     public static bool IsSkipped(FinalBackup backup, string @namespace) =>
-        backup.IsSkipped(@namespace, Variables.Entries(FinalBackup.SkipVariable));
+        backup.IsSkipped(@namespace, ProviderEnvironment.VariableEntries(FinalBackup.SkipVariable));
 
     /// <summary>What a preview says about a backup that is needed.</summary>
     public static Effect EffectOf(FinalBackup backup, string @namespace) => IsSkipped(backup, @namespace)
@@ -110,7 +110,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         var pods = await client.ListAsync<V1Pod>(backup.Pods, cancellationToken);
         var running = pods.Where(pod => pod.IsServerRunning()).ToList();
         // The Job would wait for the servers for minutes.
-        if (await StoppedBackups.AreStoppedAsync(client, job, pods, cancellationToken))
+        if (job.IsStopped(pods))
             throw new DiagnosticException(StopErrors.Stopped.At(backup.Name));
         if (running.Count == 0)
             throw new IOException("none of the servers is running");

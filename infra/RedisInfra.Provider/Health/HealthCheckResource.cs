@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Errors;
@@ -36,7 +37,6 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     private readonly FinalBackups _finalBackups = new(environment, log);
-    private readonly FirstHoldChecks _firstHoldChecks = new(environment, log);
     private readonly FootprintReport _footprint = new(environment, log);
 
     /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
@@ -104,8 +104,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             await WarnOfSinglePointsAsync(change.Urn, change.Inputs, cancellationToken);
 
         var kubernetes = change.Inputs.Kubernetes;
-        await _firstHoldChecks.RunAsync(
-            change.Urn, kubernetes, observation.FindHoldChecksWithoutResult(), cancellationToken);
+        foreach (var cronJob in observation.FindHoldChecksWithoutResult())
+            await CheckHoldsAsync(change.Urn, kubernetes, cronJob, cancellationToken);
 
         // The proxies no longer serve these pools, so their backups have the last writes.
         await _finalBackups.TakeAsync(change.Urn, kubernetes, BackupsOfRemovedPools(change), cancellationToken);
@@ -139,6 +139,33 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             log.Progress(change.Urn, $"waiting for {Amounts.Count(ending, "pod")} to end");
         }
         while (await wait.TryPauseAsync(cancellationToken));
+    }
+
+    /// <summary>
+    /// A hold of a backup outlives the CronJobs, but <c>status</c> and the alert only learn of it from their Jobs. No
+    /// result of this check fails the update.
+    /// </summary>
+    private async Task CheckHoldsAsync(
+        Urn urn, KubernetesSettings kubernetes, string cronJob, CancellationToken cancellationToken)
+    {
+        var result = await HoldCheck.RunAsync(RunJobAsync, environment.Time, cancellationToken);
+        if (result.Hold is { } hold)
+            await log.WarnAsync(urn, $"{hold}");
+        if (result.Failure is { } why)
+        {
+            await log.UncheckedAsync(
+                urn, $"whether a backup is held (CronJob {cronJob})", why,
+                remedy: "Until a backup or the hourly check has run, status may not report a held backup. Run "
+                    + "redisinfra backup list, which names the held backups.");
+        }
+
+        async Task RunJobAsync(string command, CancellationToken deadline)
+        {
+            var client = await environment.OpenKubernetes(kubernetes, deadline);
+            var job = await client.FindJobOfCronJobAsync(kubernetes.Namespace, cronJob, deadline)
+                ?? throw new IOException($"CronJob {cronJob} is missing");
+            await client.RunAsync(job, command, text => log.Progress(urn, text), deadline);
+        }
     }
 
     private static FinalBackup[] BackupsOf(Inputs<Declaration>? inputs) =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
@@ -13,7 +14,7 @@ namespace RedisInfra.Provider.Preflight;
 /// outputs, and refuses to act on a different cluster, or on a cluster whose identity can't be read (ADR 0021).
 /// </summary>
 /// <param name="environment">An environment without pins, because the guard must see which cluster answers.</param>
-internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog log, ClusterPins pins)
+internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
     /// The name of the output with the cluster's identity. Every resource in a Kubernetes cluster has this output.
@@ -27,11 +28,21 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
     /// <summary>The time limit for reading the identity. It is longer than a login may take.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMinutes(2);
 
+    /// <summary>
+    /// The identity that each Kubernetes cluster must have during this run. Each connection reads the kubeconfig again,
+    /// and somebody may select another context while an update runs.
+    /// </summary>
+    private readonly ConcurrentDictionary<KubeTarget, string> _pins = new();
+
     /// <summary>The identity of a cluster, or the findings that say why it can't be read.</summary>
     private sealed record Observation(ClusterIdentity? Found, IReadOnlyList<Diagnostic>? Unread)
     {
         public ClusterIdentity Answer => Found ?? throw new UnreachableException(Unread!);
     }
+
+    /// <summary>Opens the Kubernetes API, and refuses a cluster that doesn't have the pinned identity.</summary>
+    public Task<IKubeClient> OpenPinnedAsync(KubernetesSettings settings, CancellationToken cancellationToken) =>
+        environment.OpenKubernetes(settings with { Identity = PinOf(settings) }, cancellationToken);
 
     /// <summary>
     /// Runs a diff, which must also work while the cluster is unreachable. If the identity can't be read, the Preflight
@@ -58,7 +69,7 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
                 DeploymentNeeds.From(request.OldOutputs), cancellationToken);
             if (!isCorrected && !ClusterFate.IsGone(recorded))
                 found.Require(expected);
-            pins.Clear(settings);
+            _pins.TryRemove(settings.Target, out _);
             return new DiffResponse { Changes = true, Replaces = ["kubernetes"] };
         }
 
@@ -151,7 +162,7 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
         if (observed.Found?.Uid != expected && mayForget)
             return false;
         observed.Answer.Require(expected);
-        pins.Set(settings, expected);
+        _pins[settings.Target] = expected;
         return true;
     }
 
@@ -161,12 +172,12 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
     /// </summary>
     private async Task<string?> AdoptAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        var expected = pins.Pinned(settings).Identity;
+        var expected = PinOf(settings);
         var found = (await ObserveAsync(settings, expected, s_answerTimeout, cancellationToken)).Answer;
         if (expected is not null)
             found.Require(expected);
         if (found.Uid is not null)
-            pins.Set(settings, found.Uid);
+            _pins[settings.Target] = found.Uid;
         return found.Uid;
     }
 
@@ -205,11 +216,13 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
         return new Observation(found, unread);
     }
 
+    private string? PinOf(KubernetesSettings settings) => _pins.GetValueOrDefault(settings.Target) ?? settings.Identity;
+
     /// <summary>Pins the identity for the old and the new settings, because an update connects with both.</summary>
     private void Pin(KubernetesSettings old, KubernetesSettings settings, string identity)
     {
-        pins.Set(old, identity);
-        pins.Set(settings, identity);
+        _pins[old.Target] = identity;
+        _pins[settings.Target] = identity;
     }
 
     private static (KubernetesSettings Settings, string Identity)? Recorded(PropertyBag outputs)

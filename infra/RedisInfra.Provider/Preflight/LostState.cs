@@ -25,7 +25,7 @@ internal static class LostState
 
     /// <summary>Whether the user lets a new state adopt this deployment.</summary>
     public static bool IsAdopted(KubernetesSettings settings) =>
-        Variables.Entries(Variable).Contains($"{settings.Namespace}/{settings.Deployment}");
+        ProviderEnvironment.VariableEntries(Variable).Contains($"{settings.Namespace}/{settings.Deployment}");
 
     /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be adopted.</summary>
     public static async Task<Diagnostic?> FindAsync(

@@ -1,4 +1,4 @@
-using static RedisInfra.Provider.Shared.Variables;
+using static RedisInfra.Provider.Shared.ProviderEnvironment;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -10,21 +10,21 @@ namespace RedisInfra.Provider.Shared;
 internal static class ClusterFate
 {
     /// <summary>Whether the cluster doesn't exist any more.</summary>
-    public static bool IsGone(string identity) => Entries("REDISINFRA_CLUSTER_GONE").Contains(identity);
+    public static bool IsGone(string identity) => VariableEntries("REDISINFRA_CLUSTER_GONE").Contains(identity);
 
     /// <summary>
     /// The identity of the cluster to which the objects of the given cluster have moved; the given identity if they
     /// haven't moved.
     /// </summary>
-    public static string Successor(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
+    public static string Successor(string identity) => VariableEntries("REDISINFRA_CLUSTER_MOVED")
         .Select(entry => entry.Split('=', StringSplitOptions.TrimEntries))
         .FirstOrDefault(pair => pair is [var old, { Length: > 0 }] && old == identity)?[1] ?? identity;
 
     /// <summary>The clusters that the user has declared to be gone, or to have moved to the given cluster.</summary>
-    public static IEnumerable<string> Predecessors(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
+    public static IEnumerable<string> Predecessors(string identity) => VariableEntries("REDISINFRA_CLUSTER_MOVED")
         .Select(entry => entry.Split('=')[0].Trim()).Where(old => Successor(old) == identity)
-        .Concat(Entries("REDISINFRA_CLUSTER_GONE"));
+        .Concat(VariableEntries("REDISINFRA_CLUSTER_GONE"));
 
     /// <summary>Whether the Kubernetes provider forgets the objects of clusters that don't answer.</summary>
-    public static bool ForgetsUnreachable => Entries("PULUMI_K8S_DELETE_UNREACHABLE") is ["true" or "1"];
+    public static bool ForgetsUnreachable => VariableEntries("PULUMI_K8S_DELETE_UNREACHABLE") is ["true" or "1"];
 }

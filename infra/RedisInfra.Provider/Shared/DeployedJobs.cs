@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 
@@ -14,4 +15,10 @@ internal static class DeployedJobs
             new(BackupJob.ApiVersion, "CronJob", @namespace, name), cancellationToken);
         return cronJob is null ? null : BackupJob.From(cronJob);
     }
+
+    /// <summary>
+    /// Whether a stop keeps this Job from taking a backup. The declaration can't tell, because servers still run at the
+    /// beginning of a stop, and don't run yet at the beginning of a start.
+    /// </summary>
+    public static bool IsStopped(this BackupJob job, IReadOnlyList<V1Pod> servers) => job.IsSuspended && servers is [];
 }

@@ -15,7 +15,7 @@ internal static class ForcedUpdate
     /// <summary>Returns the new inputs with a counter that differs from the counter in the old inputs.</summary>
     public static PropertyBag Request(PropertyBag newInputs, PropertyBag oldInputs)
     {
-        var count = oldInputs.Find(Name) is { } value && value.TryGetNumber(out var number) ? number : 0;
+        var count = oldInputs.Read<int>(Name);
         return newInputs.SetItem(Name, new(count + 1));
     }
 

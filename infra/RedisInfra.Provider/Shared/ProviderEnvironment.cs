@@ -35,6 +35,10 @@ internal sealed record ProviderEnvironment(
         KubernetesSettings settings, CancellationToken cancellationToken) =>
         await KubeClient.ShareAsync(settings.Target, cancellationToken);
 
+    /// <summary>The entries of a variable, which are separated by commas.</summary>
+    public static string[] VariableEntries(string variable) => (Environment.GetEnvironmentVariable(variable) ?? "")
+        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 }

@@ -68,8 +68,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
 
     public Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var secret = await client.GetAsync(
-            "v1", SecretRef.Kind, SecretRef.Namespace, SecretRef.Name, cancellationToken);
+        var secret = await client.GetAsync(SecretRef, cancellationToken);
         _known = secret;
         var text = secret is null ? null : secret.SecretText(Entry) ?? "";
         return Document.Read<TakeoverRecord>(text).OrRefuse(
