@@ -34,14 +34,7 @@ internal sealed class TopologySession(IKubeClient? client, ClusterConnections co
             Access = declared.Access,
             Kubernetes = declared.Kubernetes?.WithTlsOf(before.Kubernetes),
         };
-        var session = await OpenAsync(environment, inputs, timeout, cancellationToken);
-        if ((declared.Access.User, declared.Access.Password) == (before.Access.User, before.Access.Password))
-            return session;
-        var observed = await session.Connections.ObserveAsync(before.Spec.Desired, cancellationToken);
-        if (observed.Unreachable.All(view => view.Reason != UnreachableReason.AccessDenied))
-            return session;
-        await session.DisposeAsync();
-        return await OpenAsync(environment, inputs with { Access = before.Access }, timeout, cancellationToken);
+        return await OpenAsync(environment, inputs, timeout, cancellationToken);
     }
 
     /// <summary>The members that didn't answer.</summary>

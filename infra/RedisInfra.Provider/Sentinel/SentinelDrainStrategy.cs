@@ -73,7 +73,10 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             return SentinelDrainPlanner.Plan(observed, old.Spec, inputs.Spec);
         }
 
-        await using var session = await OpenAsync(old, inputs, cancellationToken);
+        // The old access has the new login as its fallback, for servers that have the new passwords already.
+        await using var session = await SentinelSession.OpenAsync(
+            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes },
+            old.Spec.Members.Concat(old.Spec.Sentinels), Timeouts.Update, cancellationToken);
         var outcome = await _work.RunAsync(change, session, old.Spec, Plan, cancellationToken);
         var hadSwitchover = outcome.Done.Any(step => step is SentinelSetStep.Switchover);
         var switchover = hadSwitchover ? "after a switchover, " : "";
@@ -81,26 +84,6 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         var leaving = FormatLeaving(old, inputs);
         await log.InfoAsync(
             urn, $"{inputs.Spec.Where}: {leaving} can be removed: {switchover}the master is {masterName}");
-    }
-
-    /// <summary>
-    /// Connects with the old passwords. If they are denied, an earlier run has already set the new passwords, and this
-    /// connects again with the new passwords.
-    /// </summary>
-    private async Task<SentinelSession> OpenAsync(
-        SentinelInputs old, SentinelInputs inputs, CancellationToken cancellationToken)
-    {
-        var others = old.Spec.Members.Concat(old.Spec.Sentinels).ToList();
-        var session = await SentinelSession.OpenAsync(
-            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes }, others, Timeouts.Update,
-            cancellationToken);
-        if (old.Access == inputs.Access)
-            return session;
-        var observed = await session.ObserveAsync(inputs.Spec, old.Spec, cancellationToken);
-        if (!observed.Servers.Any(server => server.IsDenied) && !observed.Sentinels.Any(sentinel => sentinel.IsDenied))
-            return session;
-        await session.DisposeAsync();
-        return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Update, cancellationToken);
     }
 
     private static Diagnostic PlanOutdated(SentinelInputs inputs, string shown, string actual) =>
