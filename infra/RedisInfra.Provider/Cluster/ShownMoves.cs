@@ -8,7 +8,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>The moves of slots that a preview has shown, as an entry of the <see cref="PlanFile"/>.</summary>
-internal sealed class ShownMoves
+internal sealed class ShownMoves(PlanFile file, Urn urn, ClusterInputs inputs, string resource)
 {
     /// <summary>Tells the reader of a shortened plan where the rest is.</summary>
     public const string Hint = "`redisinfra preview --save-plan FILE` saves the slots of every shard";
@@ -16,39 +16,27 @@ internal sealed class ShownMoves
     /// <summary>Stands for a preview that couldn't say which slots move. The update then plans by itself.</summary>
     private const string Unknown = "unknown";
 
-    private readonly PlanFile _file;
-    private readonly Urn _urn;
-    private readonly string _where;
-    private readonly SlotBalance _balance;
-    private readonly string _key;
-
-    private ShownMoves(ProviderEnvironment environment, Urn urn, ClusterInputs inputs, string resource)
-    {
-        _file = environment.PlanFile;
-        _urn = urn;
-        _where = inputs.Where;
-        _balance = inputs.Spec.Balance;
-        // A plan for another declaration is never found.
-        _key = $"{inputs.Id} {resource}, {inputs.Spec.Desired.Shards.Length} shards, by {_balance}";
-    }
+    /// <summary>With this key, a plan for another declaration is never found.</summary>
+    private string Key =>
+        $"{inputs.Id} {resource}, {inputs.Spec.Desired.Shards.Length} shards, by {inputs.Spec.Balance}";
 
     /// <summary>The target in the plan file that is followed; null if there is none.</summary>
-    public SlotTarget? Saved => Parse(_file.FindFollowed(_urn, _key));
+    public SlotTarget? Saved => Parse(file.FindFollowed(urn, Key));
 
     /// <summary>Whether a plan file is followed whose preview had no work for this resource.</summary>
-    public bool AreRuledOut => _file.Followed is not null && _file.FindFollowed(_urn, _key) is null;
+    public bool AreRuledOut => file.Followed is not null && file.FindFollowed(urn, Key) is null;
 
     public static ShownMoves OfDrain(ProviderEnvironment environment, Urn urn, ClusterInputs inputs) =>
-        new(environment, urn, inputs, "drain");
+        new(environment.PlanFile, urn, inputs, "drain");
 
     public static ShownMoves OfTopology(ProviderEnvironment environment, Urn urn, ClusterInputs inputs) =>
-        new(environment, urn, inputs, "topology");
+        new(environment.PlanFile, urn, inputs, "topology");
 
     /// <summary>The request of a Topology, which is the same in its preview and in its update.</summary>
     /// <param name="before">The members of the last update.</param>
     public RebalanceRequest RequestFor(DesiredCluster desired, IEnumerable<Member> before) => new(desired)
     {
-        Balance = _balance,
+        Balance = inputs.Spec.Balance,
         CorrectsFill = !AreRuledOut,
         FirstNewShard = before.Max(member => (int?)member.Shard) + 1,
     };
@@ -58,7 +46,7 @@ internal sealed class ShownMoves
     public Task KeepAsync(SlotTarget? target, CancellationToken cancellationToken)
     {
         var text = (Saved ?? target)?.ToString() ?? Unknown;
-        return _file.SaveAsync(_urn, _key, text, cancellationToken);
+        return file.SaveAsync(urn, Key, text, cancellationToken);
     }
 
     /// <summary>Stores the result of a preview.</summary>
@@ -70,7 +58,7 @@ internal sealed class ShownMoves
         if (result is RebalanceResult.Steps && AreRuledOut)
         {
             throw new DiagnosticException(ServerErrors.PlanOutdated.At(
-                _where, "Slots have to move, and the saved plan doesn't have these moves."));
+                inputs.Where, "Slots have to move, and the saved plan doesn't have these moves."));
         }
 
         return KeepAsync(result.FindTarget(), cancellationToken);
@@ -80,7 +68,7 @@ internal sealed class ShownMoves
 
     /// <summary>The target that this command's preview has shown; null if there is none.</summary>
     public async Task<SlotTarget?> FindPreviewedAsync(CancellationToken cancellationToken) =>
-        Parse(await _file.FindShownAsync(_urn, _key, cancellationToken));
+        Parse(await file.FindShownAsync(urn, Key, cancellationToken));
 
     /// <summary>
     /// The target for the update; null if it plans by itself. The ids of the masters are left out, because members
@@ -101,7 +89,7 @@ internal sealed class ShownMoves
         catch (FormatException exception)
         {
             throw new DiagnosticException(ServerErrors.PlanUnusable.At(
-                _where, $"The saved moves are damaged: {exception.Message.TrimEnd('.')}."));
+                inputs.Where, $"The saved moves are damaged: {exception.Message.TrimEnd('.')}."));
         }
     }
 }

@@ -4,14 +4,10 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>The Kubernetes objects that an ExpansionPlan is made from.</summary>
-internal sealed record VolumeFacts
+/// <param name="Pvcs">The existing PVCs of the declared pods.</param>
+/// <param name="Classes">The storage classes; null if they weren't read, for example without the permission.</param>
+internal sealed record VolumeFacts(IReadOnlyList<ObservedPvc> Pvcs, IReadOnlyList<StorageClassFact>? Classes)
 {
-    /// <summary>The existing PVCs of the declared pods.</summary>
-    public ImmutableArray<ObservedPvc> Pvcs { get; init; } = [];
-
-    /// <summary>The storage classes; null if they weren't read, for example without the RBAC permission.</summary>
-    public IReadOnlyList<StorageClassFact>? Classes { get; init; }
-
     public ObservedPvc? Find(string name) => Pvcs.FirstOrDefault(pvc => pvc.Name == name);
 
     public StorageClassFact? ClassOf(ObservedPvc pvc) =>

@@ -25,12 +25,9 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         CancellationToken cancellationToken)
     {
         var existing = await client.FindPvcsAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
-        var classes = existing.Count > 0 ? await client.ListIfAllowedAsync<V1StorageClass>(null, cancellationToken) : null;
-        return ExpansionPlan.Create(inputs, old, new VolumeFacts
-        {
-            Pvcs = [.. existing],
-            Classes = classes?.Select(StorageClassFact.From).ToList(),
-        });
+        var classes = existing.Count > 0
+            ? await client.ListIfAllowedAsync<V1StorageClass>(null, cancellationToken) : null;
+        return ExpansionPlan.Create(inputs, old, new(existing, classes?.Select(StorageClassFact.From).ToList()));
     }
 
     /// <summary>Reports what will be done.</summary>

@@ -67,7 +67,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
                 : _growth.ReportUncheckedAsync(urn, inputs.Spec, why),
             cancellationToken);
         // Some changes can be refused without the cluster, for example a smaller size.
-        refusals ??= [.. ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts()).Refusals];
+        refusals ??= [.. ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts([], Classes: null)).Refusals];
 
         return refusals.Select(refusal => new CheckFailure("", $"{refusal}"));
     }
