@@ -120,3 +120,66 @@ public interface IKubeClient
     /// <inheritdoc cref="BackupJob.RunAsync"/>
     Task<LogLine> RunAsync(BackupJob job, string command, Action<string> report, CancellationToken cancellationToken);
 }
+
+/// <summary>A kind of request, to ask whether it is allowed.</summary>
+/// <param name="Verb">get, list, watch, create, patch, delete, …</param>
+/// <param name="Resource">The kind's plural name: <c>statefulsets</c>.</param>
+/// <param name="Group">Its API group: <c>apps</c>; "" for the core group.</param>
+/// <param name="Namespace">The namespace; null: the client's own; "": cluster-wide.</param>
+/// <param name="Subresource">portforward, log, …</param>
+public sealed record AccessQuestion(
+    string Verb, string Resource, string Group = "", string? Namespace = null, string? Subresource = null);
+
+/// <summary>The objects of a kind at one moment.</summary>
+/// <param name="Items">The objects, each with its apiVersion and kind.</param>
+/// <param name="ResourceVersion">The version of the list, at which a watch can begin.</param>
+public sealed record KubeList(IReadOnlyList<JsonObject> Items, string ResourceVersion);
+
+/// <summary>Selects objects of a kind.</summary>
+/// <param name="Labels">A label selector: <c>app=redis,tier!=cache</c>.</param>
+/// <param name="Fields">A field selector: <c>metadata.name=orders-0</c>.</param>
+public sealed record KubeSelector(string? Labels = null, string? Fields = null)
+{
+    /// <summary>Selects the object with a name.</summary>
+    public static KubeSelector ByName(string name) => new(Fields: $"metadata.name={name}");
+
+    internal IEnumerable<(string Name, string? Value)> Query =>
+        [("labelSelector", Labels), ("fieldSelector", Fields)];
+}
+
+/// <summary>Options of a server-side apply.</summary>
+public sealed record ApplyOptions
+{
+    /// <value>The name under which the fields are owned; default "redisinfra".</value>
+    public string FieldManager { get; init; } = "redisinfra";
+
+    /// <value>
+    /// Whether this manager takes ownership of other managers' fields. Default false: such fields are a conflict.
+    /// </value>
+    public bool Force { get; init; }
+
+    /// <value>Whether the server only computes the result; default false.</value>
+    public bool DryRun { get; init; }
+
+    /// <value>
+    /// Receives each warning of the server, such as one about a deprecated version, or about pods that a Pod Security
+    /// level would refuse. Default: none.
+    /// </value>
+    public Action<string>? Warned { get; init; }
+}
+
+/// <summary>Options of a deletion.</summary>
+public sealed record DeleteOptions
+{
+    /// <value>Background (the server's default), Foreground or Orphan.</value>
+    public string? PropagationPolicy { get; init; }
+
+    /// <value>Deletes only the object with this uid, not a later one of the same name.</value>
+    public string? Uid { get; init; }
+
+    /// <value>Deletes only this version of the object.</value>
+    public string? ResourceVersion { get; init; }
+
+    /// <value>The seconds that a pod has to stop; null: as the pod declares; 0: none.</value>
+    public int? GracePeriodSeconds { get; init; }
+}

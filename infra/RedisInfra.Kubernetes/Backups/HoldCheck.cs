@@ -40,3 +40,8 @@ public static class HoldCheck
     private static bool IsExpected(Exception exception) => exception.IsUnreachable()
         || exception is DiagnosticException or KubeException or HttpRequestException or OperationCanceledException;
 }
+
+/// <summary>The result of a check for held backups.</summary>
+/// <param name="Hold">The finding about held backups; null if the check has found none, or has failed.</param>
+/// <param name="Failure">Why it isn't known whether a backup is held; null if it is known.</param>
+public sealed record HoldCheckResult(Diagnostic? Hold = null, FailureReason? Failure = null);

@@ -112,3 +112,37 @@ public static class ReadinessRules
             : WorkloadRules.Waiting("no endpoint yet", related.Pods.Count, related.Pods, related.Events, []);
     }
 }
+
+/// <summary>The readiness of an object at one moment.</summary>
+/// <param name="IsReady">Whether it is ready.</param>
+/// <param name="Summary">The progress: <c>2 of 6 pods ready; orders-1-0: ContainerCreating</c>.</param>
+/// <param name="Reasons">The reasons why it isn't ready, as far as the cluster reports them.</param>
+public sealed record ReadinessState(bool IsReady, string Summary, IReadOnlyList<NotReadyReason> Reasons)
+{
+    internal static ReadinessState Ready { get; } = new(true, "ready", []);
+
+    internal static ReadinessState Waiting(string summary, params IReadOnlyList<NotReadyReason> reasons) =>
+        new(false, summary, reasons);
+}
+
+/// <summary>The objects that decide whether the awaited object is ready.</summary>
+public sealed record RelatedObjects
+{
+    /// <value>The pods that the awaited object's selector matches.</value>
+    public IReadOnlyList<V1Pod> Pods { get; init; } = [];
+
+    /// <value>A Deployment's ReplicaSets.</value>
+    public IReadOnlyList<V1ReplicaSet> ReplicaSets { get; init; } = [];
+
+    /// <value>The namespace's events.</value>
+    public IReadOnlyList<Corev1Event> Events { get; init; } = [];
+
+    /// <value>A Service's Endpoints.</value>
+    public IReadOnlyList<V1Endpoints> Endpoints { get; init; } = [];
+
+    /// <value>A PVC's StorageClass; null when it isn't known.</value>
+    public V1StorageClass? StorageClass { get; init; }
+
+    /// <value>The time that the wait has lasted.</value>
+    public TimeSpan Waited { get; init; }
+}

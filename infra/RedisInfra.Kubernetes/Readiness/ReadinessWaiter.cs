@@ -113,3 +113,25 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         return [];
     }
 }
+
+/// <summary>Reports progress, and each reason once. A reason is no warning, because most end by themselves.</summary>
+internal sealed class ProgressReport(Action<string>? report)
+{
+    private readonly HashSet<(ReasonKind, string)> _reported = [];
+    private string _last = "";
+
+    public void Update(ReadinessState state)
+    {
+        foreach (var reason in state.Reasons)
+        {
+            if (_reported.Add((reason.Kind, reason.About)))
+                report?.Invoke($"{NotReadyReason.ProgressPrefix}{reason}");
+        }
+
+        if (state.Summary != _last)
+        {
+            _last = state.Summary;
+            report?.Invoke(state.Summary);
+        }
+    }
+}

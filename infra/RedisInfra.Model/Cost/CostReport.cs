@@ -99,3 +99,6 @@ public sealed class CostReport
             [name, .. columns.Select(measure => totals.Has(measure) ? totals.Format(measure) : "-")];
     }
 }
+
+/// <summary>What an update does to the footprint of the deployment with this name.</summary>
+public sealed record DeploymentCost(string Name, FootprintChange Change);

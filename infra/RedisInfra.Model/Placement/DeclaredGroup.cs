@@ -63,3 +63,13 @@ public sealed record DeclaredGroup(GroupKind Kind, string? Workload, int Shards,
         PlacedPod PodAt(int position) => new($"{position}", new Place($"{position % domains}", Zone: null));
     }
 }
+
+/// <summary>The kinds of <see cref="PodGroup"/>.</summary>
+public enum GroupKind
+{
+    RedisCluster,
+    SentinelSet,
+    Ensemble,
+    SingleServers,
+    Proxies,
+}

@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using RedisInfra.Contract.Placement;
+
 namespace RedisInfra.Model.Placement;
 
 /// <summary>
@@ -24,4 +27,26 @@ public sealed record Prediction(string? Node, string? Zone, FailureOutcome Outco
             $"If {Subject} fails, data is unavailable until its pods run again: {Reason}.",
         _ => $"If {Subject} fails, data is lost: {Reason}.",
     };
+}
+
+/// <summary>What a <see cref="PodGroup"/> suffers when a node or zone fails.</summary>
+/// <param name="Reason">A clause whose subject is the node or zone: "it has 2 of 3 masters".</param>
+/// <param name="Pods">The pods in the node or zone that the group can't do without, taken together.</param>
+public sealed record Outage(
+    FailureDomain Domain, FailureOutcome Outcome, string Reason, ImmutableArray<PlacedPod> Pods);
+
+/// <summary>What the failure of a node or zone does to a deployment if no person acts. The worst comes last.</summary>
+public enum FailureOutcome
+{
+    /// <summary>All keys can be read and written, at the latest after a failover.</summary>
+    GoesOn,
+
+    /// <summary>Clients get errors until the pods run again, although other pods have a copy of all data.</summary>
+    Stops,
+
+    /// <summary>All copies of some data are on the volumes of the failed pods, and unavailable meanwhile.</summary>
+    DataUnavailable,
+
+    /// <summary>All copies of some data are ephemeral, and lost with the failed pods.</summary>
+    LosesData,
 }

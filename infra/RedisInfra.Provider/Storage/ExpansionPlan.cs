@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Components;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Storage;
@@ -106,4 +107,31 @@ internal sealed record ExpansionPlan(
     /// <summary>The names of PVCs, as a list for messages.</summary>
     public static string Names(IEnumerable<ObservedPvc> pvcs) =>
         Amounts.List(pvcs.Select(pvc => pvc.Name));
+}
+
+/// <summary>The Kubernetes objects that an ExpansionPlan is made from.</summary>
+/// <param name="Pvcs">The existing PVCs of the declared pods.</param>
+/// <param name="Classes">The storage classes; null if they weren't read, for example without the permission.</param>
+internal sealed record VolumeFacts(IReadOnlyList<ObservedPvc> Pvcs, IReadOnlyList<StorageClassFact>? Classes)
+{
+    public ObservedPvc? Find(string name) => Pvcs.FirstOrDefault(pvc => pvc.Name == name);
+
+    public StorageClassFact? ClassOf(ObservedPvc pvc) =>
+        Classes?.FirstOrDefault(item => item.Name == pvc.StorageClass);
+}
+
+/// <summary>An existing PVC.</summary>
+/// <param name="StorageClass">Its class; "" for none.</param>
+/// <param name="IsBound">Whether it has a volume.</param>
+/// <param name="Requested">The size that it requests, as a quantity.</param>
+/// <param name="Capacity">The size of its volume; "" before it has a volume.</param>
+/// <param name="IsResizePending">Whether the volume has grown, and the node has yet to grow the file system.</param>
+/// <param name="Conditions">Its conditions about growing, for messages; "" for none.</param>
+internal sealed record ObservedPvc(
+    string Name, string StorageClass, bool IsBound, string Requested, string Capacity, bool IsResizePending = false,
+    string Conditions = "")
+{
+    public bool RequestsAtLeast(string size) => Quantity.BytesOf(Requested) >= Quantity.BytesOf(size);
+
+    public bool HasAtLeast(string size) => Quantity.BytesOf(Capacity) >= Quantity.BytesOf(size);
 }

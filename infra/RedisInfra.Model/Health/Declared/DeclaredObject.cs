@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace RedisInfra.Model.Health.Declared;
@@ -51,4 +52,21 @@ public sealed record DeclaredObject(string Kind, string Name)
 
     /// <summary>The object in messages: "Service orders".</summary>
     public override string ToString() => $"{Kind} {Name}";
+}
+
+/// <summary>What the provider needs to know whether an update could open a private load balancer.</summary>
+/// <param name="Digest">A string that changes when Pulumi has to update the Service.</param>
+/// <param name="Annotations">The names of the Service's annotations.</param>
+public sealed record DeclaredLoadBalancer(string Digest, IReadOnlyList<string> Annotations);
+
+/// <summary>An object as Pulumi has last applied it. Either side may contain secrets, encrypted or not.</summary>
+/// <param name="Inputs">The manifest. It says which fields are declared.</param>
+/// <param name="Outputs">
+/// The API server's answer. It has the values that these fields should still have, after defaults, normalization and
+/// mutating webhooks.
+/// </param>
+public sealed record AppliedObject(JsonObject Inputs, JsonObject Outputs)
+{
+    /// <summary>Hides the content, because it may include passwords.</summary>
+    public override string ToString() => nameof(AppliedObject);
 }

@@ -71,3 +71,38 @@ public sealed record Observation(DateTimeOffset Time)
     public bool Knows(string kind, string? name = null) =>
         !Gaps.Any(gap => gap.Kind == kind && (gap.Name is null || gap.Name == name));
 }
+
+/// <summary>Objects that couldn't be read.</summary>
+/// <param name="Name">The name of the object; null for all objects of the kind.</param>
+/// <param name="Reason">The API server's error, or why it gave no answer.</param>
+public sealed record Gap(string Kind, string? Name, string Reason)
+{
+    /// <summary>The missing RBAC permission, such as "list on pods"; null if the reason is something else.</summary>
+    public string? Permission { get; init; }
+
+    /// <summary>Whether the cluster doesn't have the kind, so that its objects aren't expected either.</summary>
+    public bool IsNotServed { get; init; }
+}
+
+/// <summary>The encryption key that the next Job of a CronJob would get.</summary>
+/// <param name="Secret">The name of its Secret.</param>
+/// <param name="Found">The fingerprint of the key in that Secret; null if the Secret has no key.</param>
+/// <param name="Required">The fingerprint that the Job requires.</param>
+public sealed record ObservedBackupKey(string Secret, string? Found, string Required);
+
+/// <summary>The validity of a certificate in a Secret.</summary>
+/// <param name="Key">Its key in the Secret: "tls.crt" or "ca.crt".</param>
+public sealed record ObservedCertificate(string Secret, string Key, DateTimeOffset NotBefore, DateTimeOffset NotAfter);
+
+/// <summary>A certificate that the deployment's pods present to their clients.</summary>
+/// <param name="Secret">The Secret from which the pods mount it.</param>
+/// <param name="DnsNames">The names for which it is valid. They may begin with a wildcard.</param>
+public sealed record ServedCertificate(string Secret, ImmutableArray<string> DnsNames)
+{
+    /// <summary>The Secrets that give clients a CA which hasn't signed the certificate.</summary>
+    public ImmutableArray<string> SecretsWithOtherCa { get; init; } = [];
+}
+
+/// <summary>An address to which a Service leads.</summary>
+/// <param name="Pod">The name of the pod with this address; null if it isn't a pod of the same namespace.</param>
+public sealed record ObservedEndpoint(string Service, string Address, string? Pod);

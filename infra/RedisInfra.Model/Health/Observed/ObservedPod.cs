@@ -84,3 +84,8 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The answer of a Redis server to INFO; null if there is none.</summary>
     public InfoText? ReadInfo() => Agent?.Health?.Info is { Length: > 0 } info ? InfoText.Parse(info) : null;
 }
+
+/// <summary>The reason why an agent couldn't be asked.</summary>
+/// <param name="Reason">The error, as a clause.</param>
+/// <param name="IsNodeUnreachable">Whether the API server didn't get through to the kubelet of the pod's node.</param>
+public sealed record AgentFailure(string Reason, bool IsNodeUnreachable = false);

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Twemproxy;
+using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Health.Observed;
 
@@ -61,4 +63,22 @@ public abstract record ObservedTopology
     public sealed record Ensemble(
         EnsembleSpec Declared, ZookeeperConfiguration? Configuration, ImmutableArray<EnsembleAnswer> Servers,
         Diagnostic? Split) : ObservedTopology;
+}
+
+/// <summary>The answer of a ZooKeeper server.</summary>
+/// <param name="Text">Its answers to srvr and mntr; "" if it doesn't answer.</param>
+public sealed record EnsembleAnswer(ZookeeperServer Server, ZookeeperRole Role, string Text);
+
+/// <summary>The answer of the master of a twemproxy shard.</summary>
+/// <param name="Name">The name of the shard's pod, or of its Sentinel set if it has replicas.</param>
+public sealed record ShardAnswer(string Name)
+{
+    /// <summary>The answer to INFO; null if the master doesn't answer.</summary>
+    public InfoText? Info { get; init; }
+
+    /// <summary>The ring that the shard allows; null if it names none.</summary>
+    public RingFence? Fence { get; init; }
+
+    /// <summary>The master's error, or why it doesn't answer; null if it has answered.</summary>
+    public string? Failure { get; init; }
 }

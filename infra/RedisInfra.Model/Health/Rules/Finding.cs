@@ -54,3 +54,38 @@ public sealed record Finding(HealthLevel Level, Diagnostic Message)
         string subject, HealthLevel level, DiagnosticDescriptor error, string? text = null, string? remedy = null) =>
         new(level, error.At("", text, remedy: remedy)) { Subjects = [subject] };
 }
+
+/// <summary>The health of a deployment. The highest level among its findings counts.</summary>
+public enum HealthLevel
+{
+    /// <summary>Everything that is declared exists and works. A finding with this level is only a note.</summary>
+    Ok,
+
+    /// <summary>The deployment serves, but one ordinary event would cost data or service.</summary>
+    AtRisk,
+
+    /// <summary>Something couldn't be checked, so the deployment may be failing.</summary>
+    Unknown,
+
+    /// <summary>Some clients get errors or wrong data now.</summary>
+    Failing,
+}
+
+/// <summary>What <c>up</c> does about a finding.</summary>
+public enum UpAction
+{
+    /// <summary>It only warns: the finding is about the state of servers or nodes, and not about the objects.</summary>
+    Warn,
+
+    /// <summary>It reverts the change, after a refresh. It fails at its end if the finding is still there.</summary>
+    Revert,
+
+    /// <summary>Reverting the change may lose writes, so it only begins with the user's consent.</summary>
+    RevertWithConsent,
+
+    /// <summary>Only a person can repair this. It makes all other changes, and then fails.</summary>
+    Fail,
+
+    /// <summary>Reverting the change would delete pods or volumes, so it doesn't begin.</summary>
+    Refuse,
+}

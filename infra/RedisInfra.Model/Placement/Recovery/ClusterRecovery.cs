@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
@@ -170,3 +171,7 @@ public sealed record ClusterRecovery(ImmutableArray<Promotion> Promotions, SlotS
         return gone > 0 && 2 * gone >= view.Records.Count(record => record.HasSlots);
     }
 }
+
+/// <summary>A replica of a Redis Cluster replaces its lost master without an election.</summary>
+/// <param name="Master">The lost master, as the replica knows it.</param>
+public sealed record Promotion(Member Replica, NodeRecord Master, ReplicaFacts Facts);
