@@ -1,7 +1,5 @@
 using k8s;
 using k8s.Models;
-using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes;
 

@@ -12,7 +12,6 @@ using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Stopping;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Backups;

@@ -1,7 +1,6 @@
 using k8s.Models;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Placement;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;

@@ -8,7 +8,6 @@ using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Stopping;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Provider.Shared;
 

@@ -1,5 +1,4 @@
 using k8s.Models;
-using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Network;

@@ -1,7 +1,6 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Placement;
 

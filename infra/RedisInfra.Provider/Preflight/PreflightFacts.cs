@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;

@@ -1,7 +1,6 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Rollout;
 

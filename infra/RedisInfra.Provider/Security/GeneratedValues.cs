@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
