@@ -38,7 +38,7 @@ public sealed class PreflightCheckTests
         Assert.Equal("", failure.Property);
         Assert.StartsWith("RI4601 RedisCluster \"cache\": Namespace \"prod\"", failure.Reason);
         Assert.Equal(
-            ["get Namespace prod", "get Service cache", "list Node", "review create secrets", "review patch secrets"],
+            ["get Namespace prod", "list Node", "review create secrets", "review patch secrets"],
             Requests);
         Assert.Empty(_engine.Lines);
     }
