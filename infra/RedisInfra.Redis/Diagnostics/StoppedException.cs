@@ -4,12 +4,12 @@ namespace RedisInfra.Redis.Diagnostics;
 /// Work that had begun didn't reach its end. Unlike after a refusal, something may have changed, and running the
 /// command again continues.
 /// </summary>
-public abstract class StoppedException : Exception
+public class StoppedException : Exception
 {
     /// <summary>Creates an exception whose message has one finding a line.</summary>
     /// <param name="findings">What was done and what is left, followed by related findings.</param>
     /// <param name="inner">What stopped the work. If it has findings of its own, they are added.</param>
-    protected StoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner)
+    public StoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner = null)
         : base(message: null, inner) => Diagnostics = [.. findings, .. FailureReason.FindingsIn(inner)];
 
     /// <inheritdoc/>

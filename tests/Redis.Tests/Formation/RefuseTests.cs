@@ -114,7 +114,7 @@ public sealed class RefuseTests : IAsyncLifetime
         _servers.Servers[2].Kill();
         var options = new FormerOptions { Timeout = TimeSpan.FromSeconds(1) };
 
-        var failed = await Assert.ThrowsAsync<FormationFailedException>(
+        var failed = await Assert.ThrowsAsync<StoppedException>(
             () => new ClusterFormer(_connections, _servers.Desired, options).FormAsync(_deadline.Token));
 
         Assert.Contains("RI3254", failed.Message);

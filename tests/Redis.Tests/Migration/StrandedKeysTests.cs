@@ -44,7 +44,7 @@ public sealed class StrandedKeysTests : IAsyncLifetime
         Assert.Contains($"1 key of slots {KeySlot.Compute(key)} that the slots' owners lack: {key}", found.Text);
         var plan = await new Rebalancer(_cluster.Nodes, Even).PlanAsync(_cluster.Token);
         Assert.Equal($"{found}", $"{Assert.Single(Assert.IsType<RebalanceResult.Refused>(plan).Diagnostics)}");
-        var failed = await Assert.ThrowsAsync<VerificationFailedException>(
+        var failed = await Assert.ThrowsAsync<StoppedException>(
             () => new ClusterVerifier(_cluster.Nodes, _cluster.Desired(3)).VerifyAsync(_cluster.Token));
         Assert.Contains("RI3256", failed.Message);
 

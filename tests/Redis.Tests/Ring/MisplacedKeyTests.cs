@@ -74,7 +74,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         await InterruptAsync();
         await Servers.SendAsync(0, Token, "SET", stray, "only copy");
         var predicted = Assert.Single((await ReviewAsync(Large)).RefusalsWith(s_noConsent));
-        var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(() => ChangeAsync(Large, s_noConsent));
+        var stopped = await Assert.ThrowsAsync<StoppedException>(() => ChangeAsync(Large, s_noConsent));
 
         Assert.Contains($"{predicted}", stopped.Message);
         Assert.True(Proxies.Serves && await HasAsync(0, stray));
@@ -154,7 +154,7 @@ public sealed class MisplacedKeyTests : RingServingScene
     private async Task InterruptAsync()
     {
         Proxies.Failures = 1;
-        await Assert.ThrowsAsync<RingMoveStoppedException>(() => ChangeAsync(Large, s_noConsent));
+        await Assert.ThrowsAsync<StoppedException>(() => ChangeAsync(Large, s_noConsent));
     }
 
     private async Task<bool> HasAsync(int server, string key) =>

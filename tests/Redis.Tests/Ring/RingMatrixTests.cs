@@ -2,6 +2,7 @@ using System.Text;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
 
@@ -115,7 +116,7 @@ public sealed class RingMatrixTests : RingScene
         });
         var options = Following with { MaxPause = TimeSpan.Zero, SettleTimeout = TimeSpan.Zero };
 
-        var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(
+        var stopped = await Assert.ThrowsAsync<StoppedException>(
             () => Mover(altered, nodes.Connector, Six, options: options).RunAsync(Token));
 
         Assert.True(moving.Length > 300, $"only {moving.Length} keys move");
@@ -142,7 +143,7 @@ public sealed class RingMatrixTests : RingScene
             command => _step == "deleting moved keys" && command.Name == "INFO",
             () => Servers.SendAsync(0, Token, "SET", key, "x"));
 
-        var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(
+        var stopped = await Assert.ThrowsAsync<StoppedException>(
             () => Mover(altered, nodes.Connector, Six, options: Following).RunAsync(Token));
 
         Assert.Contains("RI3453", stopped.Message);

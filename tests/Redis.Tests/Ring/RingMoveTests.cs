@@ -164,7 +164,7 @@ public sealed class RingMoveTests : RingScene
         Directory.CreateDirectory(dump); // rename(2) doesn't put a file in its place.
         await Proxies.PrepareAsync(Six, Token);
 
-        var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Six, new RingMoveOptions()));
+        var stopped = await Assert.ThrowsAsync<StoppedException>(() => RunAsync(Six, new RingMoveOptions()));
 
         Assert.Contains("RI3454", stopped.Message);
         Assert.True((await Servers.SendAsync(5, Token, "DBSIZE")).Integer > 1);
@@ -328,7 +328,7 @@ public sealed class RingMoveTests : RingScene
     {
         await using var nodes = Servers.Connect();
         var mover = new RingMover(nodes, nodes.Connector, Servers.Change(Four, Six), new StuckProxies());
-        await Assert.ThrowsAsync<RingMoveStoppedException>(() => mover.RunAsync(Token));
+        await Assert.ThrowsAsync<StoppedException>(() => mover.RunAsync(Token));
     }
 
     /// <summary>Keys of clients at the servers that are in both rings.</summary>

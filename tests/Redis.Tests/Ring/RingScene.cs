@@ -97,7 +97,7 @@ public abstract class RingScene : IAsyncLifetime
         {
             await Mover(nodes, reach, next, options: options).RunAsync(Token);
         }
-        catch (Exception exception) when (exception is RingMoveStoppedException or DiagnosticException)
+        catch (Exception exception) when (exception is StoppedException or DiagnosticException)
         {
             // As meant.
         }

@@ -56,7 +56,7 @@ public abstract class RingServingScene : IAsyncLifetime
         {
             await RunAsync(next, new CutConnector(writes));
         }
-        catch (Exception exception) when (exception is IOException or RingMoveStoppedException
+        catch (Exception exception) when (exception is IOException or StoppedException
             or RedisInfra.Redis.Resp.RedisConnectionException or OperationCanceledException
             || exception is UnreachableException)
         {

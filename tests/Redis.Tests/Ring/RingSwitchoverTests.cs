@@ -65,7 +65,7 @@ public sealed class RingSwitchoverTests : RingServingScene
         Writers.Start();
         Proxies.Failures = 1;
 
-        await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectConnector()));
+        await Assert.ThrowsAsync<StoppedException>(() => RunAsync(Large, new DirectConnector()));
 
         Assert.True(Proxies.Serves);
         Assert.False(Proxies.WasStartedWithoutLimit);
@@ -81,7 +81,7 @@ public sealed class RingSwitchoverTests : RingServingScene
     {
         await WriteSomeKeysAsync();
         Proxies.FailsToStart = true;
-        await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectConnector()));
+        await Assert.ThrowsAsync<StoppedException>(() => RunAsync(Large, new DirectConnector()));
         Proxies.FailsToStart = false;
         // The fence of a run that was killed after its switch, before it could allow the new ring.
         var open = (await Proxies.ReadAsync(Token))!;
@@ -90,7 +90,7 @@ public sealed class RingSwitchoverTests : RingServingScene
             await Servers.SendAsync(server, ServerMarker.Fence.Write(RingFenceText.Format(closed)), Token);
 
         Proxies.Failures = 1;
-        await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectConnector()));
+        await Assert.ThrowsAsync<StoppedException>(() => RunAsync(Large, new DirectConnector()));
 
         Assert.True((await Proxies.ReadAsync(Token))!.IsClosed);
         await RunAsync(Large, new DirectConnector());

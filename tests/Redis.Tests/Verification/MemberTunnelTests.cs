@@ -4,6 +4,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
 
@@ -76,7 +77,7 @@ public sealed class MemberTunnelTests : IDisposable
 
         await using (var tunnel = new MemberTunnel(pods.Connections, formed.Observed))
         {
-            var failed = await Assert.ThrowsAsync<VerificationFailedException>(
+            var failed = await Assert.ThrowsAsync<StoppedException>(
                 () => new ClientCheck("cache", pods.Connections, tunnel, options)
                     .RunAsync(formed.Observed, _deadline.Token));
 

@@ -71,7 +71,7 @@ public sealed class VerifyTests(ITestOutputHelper output)
         servers.Servers[0].Kill();
         var options = new VerificationOptions { HealthTimeout = TimeSpan.FromSeconds(1) };
 
-        var failed = await Assert.ThrowsAsync<VerificationFailedException>(
+        var failed = await Assert.ThrowsAsync<StoppedException>(
             () => new ClusterVerifier(connections, servers.Desired, options).VerifyAsync(deadline.Token));
 
         Assert.Contains("RI3021", failed.Message);

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -25,7 +26,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
     /// <summary>Forms the cluster.</summary>
     /// <exception cref="DiagnosticException">Forming is refused; nothing was changed after the reason was
     /// found.</exception>
-    /// <exception cref="FormationFailedException">The cluster wasn't formed in time.</exception>
+    /// <exception cref="StoppedException">The cluster wasn't formed in time.</exception>
     public async Task<FormationOutcome> FormAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait($"{desired.Name} to form", _options.Timeout, _options.RetryPause, nodes.Time);
@@ -59,7 +60,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
                     break;
             }
             if (!await wait.TryPauseAsync(cancellationToken))
-                throw new FormationFailedException(desired.Name, reason, [.. _done]);
+                throw TimedOut(reason);
         }
     }
 
@@ -121,5 +122,17 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
         lock (_done)
             _done.Add(step);
         _options.StepDone?.Invoke(step);
+    }
+
+    private StoppedException TimedOut(string reason)
+    {
+        var state = _done.Count == 0
+            ? "Nothing was changed."
+            : $"The finished steps are kept: {FormationFormatter.Summary(_done)}.";
+        return new([ServerErrors.ChangeStopped.At(
+            $"Redis Cluster \"{desired.Name}\"",
+            $"The cluster wasn't formed in time. {StoppedException.Explain(reason)}",
+            cause: state,
+            remedy: "Running the command again continues from there.")]);
     }
 }

@@ -39,7 +39,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     /// <summary>Removes the members.</summary>
     /// <exception cref="DiagnosticException">The request is refused; nothing was changed.</exception>
     /// <exception cref="MoveStoppedException">Moving slots was cancelled, or stopped without progress.</exception>
-    /// <exception cref="DrainStoppedException">There was no progress, or a later step was refused.</exception>
+    /// <exception cref="StoppedException">There was no progress, or a later step was refused.</exception>
     public async Task<DrainOutcome> RunAsync(CancellationToken cancellationToken)
     {
         try
@@ -108,7 +108,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             lastReason = reason;
             nextStep.Timeout = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
             if (!await nextStep.TryPauseAsync(cancellationToken))
-                throw new DrainStoppedException(request.Staying.Name, StoppedException.Explain(reason), [.. _done]);
+                throw Stopped(StoppedException.Explain(reason));
         }
     }
 
@@ -205,9 +205,20 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     private Exception Refusal(IReadOnlyList<Diagnostic> findings)
     {
         var refusal = new DiagnosticException(findings);
-        if (_done.Count == 0)
-            return refusal;
-        return new DrainStoppedException(request.Staying.Name, StoppedException.Explain(refusal), [.. _done], refusal);
+        return _done.Count == 0 ? refusal : Stopped(StoppedException.Explain(refusal), refusal);
+    }
+
+    private StoppedException Stopped(string reason, Exception? inner = null)
+    {
+        var state = _done.Count == 0
+            ? "No step was finished."
+            : $"The finished steps are kept: {DrainFormatter.Summary(_done)}.";
+        var stopped = ServerErrors.ChangeStopped.At(
+            _nodes.Where,
+            $"Removing members stopped. {reason}",
+            cause: state,
+            remedy: "Running the command again continues from there.");
+        return new([stopped], inner);
     }
 
     /// <summary>Adds the reasons why moving the slots would be refused, unless a master is lost meanwhile.</summary>

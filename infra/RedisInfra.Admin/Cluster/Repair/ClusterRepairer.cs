@@ -32,7 +32,7 @@ public sealed class ClusterRepairer(
         (await ObserveAndPlanAsync(cancellationToken)).Plan;
 
     /// <summary>Repairs the cluster.</summary>
-    /// <exception cref="RepairStoppedException">It was cancelled, or a step couldn't be carried out.</exception>
+    /// <exception cref="StoppedException">It was cancelled, or a step couldn't be carried out.</exception>
     public async Task<RepairOutcome> RunAsync(CancellationToken cancellationToken)
     {
         var start = _nodes.Time.GetTimestamp();
@@ -48,7 +48,18 @@ public sealed class ClusterRepairer(
         catch (Exception exception)
             when (exception is OperationCanceledException or MoveStoppedException || exception.IsRequestFailure())
         {
-            throw new RepairStoppedException(_where, [.. _done], exception);
+            var reason = exception is OperationCanceledException
+                ? StoppedException.Explain("it was cancelled")
+                : StoppedException.Explain(exception);
+            var state = _done.Count == 0
+                ? "No step was finished."
+                : $"It keeps {Amounts.Count(_done.Count, "finished step")}.";
+            var stopped = ServerErrors.ChangeStopped.At(
+                _where,
+                $"The repair stopped. {reason}",
+                cause: state,
+                remedy: "Running the command again continues from there.");
+            throw new StoppedException([stopped], exception);
         }
         finally
         {

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
 using StackExchange.Redis;
@@ -111,7 +112,7 @@ internal sealed class ClientCheck(
                         $"Redis Cluster \"{cluster}\"",
                         $"The members agree, but a client can't write and read on the shard of {member}: "
                             + $"{exception.Message.TrimEnd('.')}.");
-                    throw new VerificationFailedException([failure], exception);
+                    throw new StoppedException([failure], exception);
                 }
             }
         }

@@ -19,7 +19,7 @@ public sealed class ClusterVerifier(
     private readonly VerificationOptions _options = options ?? new VerificationOptions();
 
     /// <summary>Repeats both checks until they pass or their time runs out.</summary>
-    /// <exception cref="VerificationFailedException">A check still fails at its deadline.</exception>
+    /// <exception cref="StoppedException">A check still fails at its deadline.</exception>
     public async Task<VerificationReport> VerifyAsync(CancellationToken cancellationToken)
     {
         var start = connections.Time.GetTimestamp();
@@ -27,14 +27,14 @@ public sealed class ClusterVerifier(
         var stranded = await StrandedKeys.FindAsync(
             connections, $"Redis Cluster \"{desired.Name}\"", observed, desired.Members, cancellationToken);
         if (!stranded.IsEmpty)
-            throw new VerificationFailedException(stranded);
+            throw new StoppedException(stranded);
         var shards = await UseAsync(observed, cancellationToken);
         var warnings = ClusterHealth.Check(observed);
         return new VerificationReport(observed, warnings, shards, connections.Time.GetElapsedTime(start));
     }
 
     /// <summary>Every member's own view, once they are healthy and agree.</summary>
-    /// <exception cref="VerificationFailedException">The members don't agree in time.</exception>
+    /// <exception cref="StoppedException">The members don't agree in time.</exception>
     public async Task<ObservedCluster> AgreeAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait($"{desired.Name} to be healthy", _options.HealthTimeout, _options.Poll, connections.Time);
@@ -46,7 +46,7 @@ public sealed class ClusterVerifier(
                 return observed;
             if (!await wait.TryPauseAsync(cancellationToken))
             {
-                throw new VerificationFailedException([ClusterErrors.VerificationFailed.At(
+                throw new StoppedException([ClusterErrors.VerificationFailed.At(
                     $"Redis Cluster \"{desired.Name}\"",
                     $"The cluster isn't healthy after {_options.HealthTimeout.TotalSeconds:0} s: "
                         + $"{Amounts.Clauses(errors.Select(error => $"{error}"))}.",

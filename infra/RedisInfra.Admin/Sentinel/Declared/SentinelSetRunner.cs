@@ -21,7 +21,7 @@ public sealed class SentinelSetRunner(
 
     /// <summary>Runs until the set is as declared.</summary>
     /// <exception cref="DiagnosticException">The change is refused; nothing more was changed.</exception>
-    /// <exception cref="SentinelStoppedException">The run stopped before its end.</exception>
+    /// <exception cref="StoppedException">The run stopped before its end.</exception>
     public async Task<SentinelSetOutcome> RunAsync(CancellationToken cancellationToken)
     {
         var start = nodes.Time.GetTimestamp();
@@ -63,7 +63,7 @@ public sealed class SentinelSetRunner(
             $"There was no progress for {Amounts.About(options.Timeout)}.",
             cause: reasons.IsEmpty ? "The last step had no effect." : "The following errors say why.",
             remedy: "Remove the cause, and run up again: it continues.");
-        throw new SentinelStoppedException([stopped, .. reasons]);
+        throw new StoppedException([stopped, .. reasons]);
     }
 
     /// <summary>
@@ -88,7 +88,7 @@ public sealed class SentinelSetRunner(
                     $"This step failed: {SentinelSetStepText.Format(step, name => name)}.",
                     cause: StoppedException.Explain(exception),
                     remedy: "Run up again: it continues.");
-                throw new SentinelStoppedException([stopped], exception);
+                throw new StoppedException([stopped], exception);
             }
             hasProgress |= !_done.Contains(step);
             _done.Add(step);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
@@ -49,7 +50,7 @@ internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions o
         {
             if (await wait.TryUntilAsync(() => HasLearnedAsync(sentinel), cancellationToken))
                 continue;
-            throw new SentinelStoppedException([ServerErrors.ChangeStopped.At(
+            throw new StoppedException([ServerErrors.ChangeStopped.At(
                 $"sentinel {sentinel}",
                 $"This Sentinel hasn't learned within {s_priorityTimeout.TotalSeconds:0} s that "
                     + $"{string.Join(", ", servers)} must not be promoted.",

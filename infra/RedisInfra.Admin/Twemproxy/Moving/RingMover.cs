@@ -45,13 +45,13 @@ public sealed class RingMover(
 
     /// <summary>Moves the keys, or continues an earlier run.</summary>
     /// <exception cref="DiagnosticException">The move is refused; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
+    /// <exception cref="StoppedException">The run stopped before its end; the next run continues.</exception>
     public Task<RingMoveOutcome> RunAsync(CancellationToken cancellationToken) =>
         RunLockedAsync(MoveAsync, cancellationToken);
 
     /// <summary>Returns to the old ring by deleting copies. Doesn't start old proxies that were stopped.</summary>
     /// <exception cref="DiagnosticException">The new proxies may already be in use; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
+    /// <exception cref="StoppedException">The run stopped before its end; the next run continues.</exception>
     public Task<RingMoveOutcome> UndoAsync(CancellationToken cancellationToken) =>
         RunLockedAsync(RollBackAsync, cancellationToken);
 
@@ -84,7 +84,7 @@ public sealed class RingMover(
                 ? StoppedException.Explain("it was cancelled")
                 : StoppedException.Explain(exception);
             var state = RingStopText.Describe(context.Where, run.Phase, reason);
-            throw new RingMoveStoppedException(state, run.Context.Tally.Progress, exception);
+            throw new StoppedException([state], exception);
         }
         finally
         {

@@ -76,7 +76,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     /// <summary>Takes the steps, and lets proxies use the ring.</summary>
     /// <returns>The results of all steps that move keys.</returns>
     /// <exception cref="DiagnosticException">The change is refused; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
+    /// <exception cref="StoppedException">The run stopped before its end; the next run continues.</exception>
     public async Task<ImmutableArray<RingMoveOutcome>> RunAsync(
         RingView view, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
     {

@@ -42,8 +42,7 @@ internal static class Work
     {
         null when task.IsCompletedSuccessfully => new Attempt(AttemptEnd.Balanced, ""),
         null => new Attempt(AttemptEnd.Stopped, "cancelled"),
-        MoveStoppedException or DrainStoppedException or FormationFailedException =>
-            new Attempt(AttemptEnd.Stopped, task.Exception.InnerException.Message),
+        StoppedException => new Attempt(AttemptEnd.Stopped, task.Exception.InnerException.Message),
         DiagnosticException refused => new Attempt(AttemptEnd.Refused, refused.Message),
         SimulationEscapedException escaped => throw escaped,
         var other => new Attempt(AttemptEnd.Broken, other.ToString()),
