@@ -17,13 +17,6 @@ public static class TwemproxyErrors
         Cause: "",
         Remedy: "Name the pool in takeover.pool, or with `redisinfra inspect --pool`.");
 
-    public static readonly DiagnosticDescriptor AmbiguousShards = new(
-        "RI3430",
-        Text: "A shard has different addresses in the old and the new ring, and one of these addresses also belongs "
-            + "to another shard.",
-        Cause: "It isn't clear whether the shards have changed their addresses or their names.",
-        Remedy: "Change addresses and names in two steps, or keep the names.");
-
     public static readonly DiagnosticDescriptor UnsuitableServer = new(
         "RI3433",
         Text: "A server of a ring is a replica or a member of a Redis Cluster, or has keys in a database other than 0.",

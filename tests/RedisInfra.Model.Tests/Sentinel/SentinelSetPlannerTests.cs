@@ -205,25 +205,9 @@ public class SentinelSetPlannerTests
         Assert.Contains("RI3503", Waits(Plan(set)));
     }
 
-    [Theory]
-    [InlineData(3, 2, 2, "has 2 Sentinels")]
-    [InlineData(3, 4, 3, "has 4 Sentinels")]
-    [InlineData(3, 3, 4, "quorum is 4")]
-    [InlineData(3, 3, 3, "quorum is 3")]
-    [InlineData(3, 3, 1, "quorum is 1")]
-    [InlineData(1, 3, 2, "has 1 server")]
-    public void Plan_CountsThatCannotWork_Refused(int members, int sentinels, int quorum, string text)
-    {
-        var plan = Plan(Running(members, sentinels, quorum), Declared(members, sentinels, quorum));
-
-        var reasons = Assert.IsType<SentinelSetPlan.Refused>(plan).Reasons;
-        Assert.Contains(reasons, reason => reason.Code == "RI2003" && reason.Text.Contains(text));
-    }
-
     [Fact]
-    public void Plan_MoreReplicasNeededThanThereAre_Refused()
+    public void Plan_AllReplicasAreNeededForWrites_HasSteps()
     {
-        Assert.Equal(["RI2020"], Refusals(Plan(Running(), Declared() with { MinReplicas = 3 })));
         Assert.IsType<SentinelSetPlan.Steps>(Plan(Running(), Declared() with { MinReplicas = 2 }));
     }
 

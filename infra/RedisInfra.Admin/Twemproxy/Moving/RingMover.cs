@@ -19,7 +19,6 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 /// </summary>
 /// <param name="nodes">The servers; their connections must not be used by others meanwhile.</param>
 /// <param name="connector">Opens streams to the servers, for separate connections that receive changes.</param>
-/// <param name="change">The change; <see cref="RingChecks"/> must have accepted it.</param>
 /// <param name="proxies">Stops the old proxies and starts the new ones.</param>
 public sealed class RingMover(
     INodes nodes, IMemberConnector connector, RingChange change, IRingSwitch proxies, RingMoveOptions? options = null)

@@ -25,9 +25,6 @@ public sealed class RingReviewer(INodes nodes, string where, RingView view)
         var rings = RingChangePlanner.Rings(step).ToList();
         var (from, to) = (rings[0], rings[^1]);
         var copiesKeys = mode == RingMoveMode.Exact;
-        var refusals = RingChecks.Refusals(from, to);
-        if (!refusals.IsEmpty)
-            return new RingReview(new RingResult.Refused(refusals)) { Refusals = copiesKeys ? refusals : [] };
 
         var change = RingChange.Between(from, to);
         var maxMemory = timing.IsAfterRollout ? timing.DeclaredMaxMemory : (long?)null;

@@ -256,9 +256,6 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         RingChangeStep.Move move, bool isSwitched, IRingProxies proxies, RingMoveOptions options,
         CancellationToken cancellationToken)
     {
-        var refusals = RingChecks.Refusals(move.From, move.To);
-        if (!refusals.IsEmpty)
-            throw new DiagnosticException(refusals);
         var change = RingChange.Between(move.From, move.To);
         var stored = await RingFences.ReadAsync(target.Name, nodes, change.Members, cancellationToken);
         await StoreBothRingsAsync(move, stored, change.Members, cancellationToken);

@@ -27,7 +27,7 @@ public static class SentinelSetPlanner
                 remedy: "When that takeover has finished, remove this deployment.")]);
         }
         var view = new SentinelSetView(observed, declared, leaving);
-        var refused = DeclaredRules.Check(declared).AddRange(SentinelSetRefusals.Find(view));
+        var refused = SentinelSetRefusals.Find(view).ToImmutableArray();
         if (!refused.IsEmpty)
             return new SentinelSetPlan.Refused(refused);
         var missing = Missing(observed, declared).ToImmutableArray();

@@ -40,7 +40,7 @@ public sealed class RingChange
     /// <summary>Servers that are in the new ring.</summary>
     public IEnumerable<Member> Staying => _newMembers.Distinct().Select(index => Members[index]);
 
-    /// <summary>The change from one pool to another. <see cref="RingChecks"/> must have accepted both.</summary>
+    /// <summary>The change from one pool to another.</summary>
     public static RingChange Between(RingPool from, RingPool to)
     {
         var old = new KeyRing(from);

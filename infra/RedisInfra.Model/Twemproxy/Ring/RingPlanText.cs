@@ -9,14 +9,9 @@ public static class RingPlanText
     private const string Same = "same: both rings place every key at the same server, nothing needs to move";
 
     /// <summary>The lines, the most important first.</summary>
-    public static ImmutableArray<string> Lines(RingResult result) => result switch
-    {
-        RingResult.Steps { Plan: var plan } =>
-            [Summary(plan), .. Rows(plan).Select(row => $"  {row}"), .. Warnings(plan.Warnings)],
-        RingResult.Refused refused =>
-            ["refused, nothing is changed", .. Excerpt.Merge(refused.Diagnostics).Select(refusal => $"  {refusal}")],
-        _ => [Same, .. Warnings(((RingResult.Same)result).Warnings)],
-    };
+    public static ImmutableArray<string> Lines(RingPlan plan) => plan.Moves.IsEmpty
+        ? [Same, .. Warnings(plan.Warnings)]
+        : [Summary(plan), .. Rows(plan).Select(row => $"  {row}"), .. Warnings(plan.Warnings)];
 
     private static string Summary(RingPlan plan) =>
         $"{Amounts.Count(plan.Keys)} of {Amounts.Count(plan.TotalKeys, "key")} "

@@ -11,17 +11,11 @@ public static class RingPlanner
     /// <param name="from">The present pool.</param>
     /// <param name="to">The declared pool.</param>
     /// <param name="load">The servers' keys, counted for this change.</param>
-    public static RingResult Plan(RingPool from, RingPool to, RingLoad load)
+    public static RingPlan Plan(RingPool from, RingPool to, RingLoad load)
     {
-        var refusals = RingChecks.Refusals(from, to);
-        if (!refusals.IsEmpty)
-            return new RingResult.Refused(refusals);
         var change = RingChange.Between(from, to);
         var moves = change.Shares().Select(share => Move(change, share, load)).ToImmutableArray();
-        var warnings = RingWarnings.Find(to, change, load);
-        return moves.IsEmpty
-            ? new RingResult.Same(warnings)
-            : new RingResult.Steps(new RingPlan(moves, load.TotalKeys, warnings));
+        return new RingPlan(moves, load.TotalKeys, RingWarnings.Find(to, change, load));
     }
 
     private static RingMove Move(RingChange change, RingShare share, RingLoad load)

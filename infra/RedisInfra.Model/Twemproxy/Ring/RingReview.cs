@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>What one step of a ring's change would do, and what would stop it.</summary>
 /// <param name="Plan">The keys that would move.</param>
-public sealed record RingReview(RingResult Plan)
+public sealed record RingReview(RingPlan Plan)
 {
     /// <summary>The reasons not to begin that no consent can remove.</summary>
     public ImmutableArray<Diagnostic> Refusals { get; init; } = [];

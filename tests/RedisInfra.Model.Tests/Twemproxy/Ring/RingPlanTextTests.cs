@@ -21,13 +21,13 @@ public sealed class RingPlanTextTests
     {
         var old = Pools.Numbered(before);
         var to = changesHash ? old with { Hash = RingHash.Murmur } : Pools.Numbered(after);
-        var result = Assert.IsType<RingResult.Steps>(RingPlanner.Plan(old, to, Load(RingChange.Between(old, to))));
+        var plan = RingPlanner.Plan(old, to, Load(RingChange.Between(old, to)));
 
-        var lines = RingPlanText.Lines(result);
+        var lines = RingPlanText.Lines(plan);
 
         Assert.InRange(lines.Length, Excerpt.MaxRows, MaxLines);
         Assert.DoesNotContain(lines, line => line.Contains(" 0.0%", StringComparison.Ordinal));
-        var keys = result.Plan.Moves.Select(move => move.Keys).OrderDescending().ToList();
+        var keys = plan.Moves.Select(move => move.Keys).OrderDescending().ToList();
         Assert.Contains($" {Amounts.Count(keys[0], "key")} ", lines[1]);
         Assert.StartsWith($"  {Amounts.Count(keys.Count - Excerpt.MaxRows)} other moves ", lines[11]);
         Assert.Contains($" {Amounts.Count(keys.Skip(Excerpt.MaxRows).Sum(), "key")} ", lines[11]);

@@ -14,8 +14,9 @@ public sealed class RingPlannerTests
         // Names decide; addresses and the order of lines don't.
         var to = Pools.Of("10.0.0.9:7000:1 cache-1", "10.0.0.8:7000:1 cache-0");
 
-        var same = Assert.IsType<RingResult.Same>(PlanWithoutKeys(Pools.Numbered(2), to));
+        var same = PlanWithoutKeys(Pools.Numbered(2), to);
 
+        Assert.Empty(same.Moves);
         Assert.Empty(same.Warnings);
     }
 
@@ -71,7 +72,7 @@ public sealed class RingPlannerTests
             Misplaced = [MisplacedKeySample.None, MisplacedKeySample.None, new(1, [])],
         };
 
-        var plan = Assert.IsType<RingResult.Steps>(RingPlanner.Plan(from, to, load)).Plan;
+        var plan = RingPlanner.Plan(from, to, load);
 
         Assert.Equal(["cache-0", "cache-1", "cache-2"], change.Members.Select(member => member.Name));
         Assert.Equal((91, 30, 1000 + 4000), (plan.TotalKeys, plan.Keys, plan.Bytes));
@@ -96,37 +97,18 @@ public sealed class RingPlannerTests
         Assert.Equal(("RI2153", Severity.Warning), (warning.Code, warning.Severity));
     }
 
-    [Fact]
-    public void Plan_WhatNobodyCanFollow_RefusesWithAllReasons()
+    private static RingPlan PlanWithoutKeys(RingPool from, RingPool to)
     {
-        var from = Pools.Of("h0:1:999999 a", "h1:1:3 b") with { Distribution = RingDistribution.Modula };
-        var to = Pools.Of("h0:1:999999 a", "h1:1:2 b") with { Distribution = RingDistribution.Modula };
-
-        var refused = Assert.IsType<RingResult.Refused>(PlanWithoutKeys(from, to));
-
-        Assert.Equal(["RI2003", "RI2003"], refused.Diagnostics.Select(found => found.Code));
-        Assert.Equal("the declared ring of pool \"cache\"", refused.Diagnostics[1].Where);
-        Assert.Contains("1,000,001", refused.Diagnostics[1].Text);
-    }
-
-    [Fact]
-    public void Plan_NamesThatSwapAddresses_Refuses()
-    {
-        var refused = Assert.IsType<RingResult.Refused>(
-            PlanWithoutKeys(Pools.Of("h0:1:1 a", "h1:1:1 b"), Pools.Of("h1:1:1 a", "h0:1:1 b")));
-
-        Assert.Equal(["RI3430", "RI3430"], refused.Diagnostics.Select(found => found.Code));
-    }
-
-    private static RingResult PlanWithoutKeys(RingPool from, RingPool to)
-    {
-        // RingChange needs pools that the planner accepts, and some tests pass others.
-        var servers = RingChecks.Refusals(from, to).IsEmpty ? RingChange.Between(from, to).Members.Length : 0;
+        var servers = RingChange.Between(from, to).Members.Length;
         ImmutableArray<long> zeros = [.. new long[servers]];
         var load = new RingLoad(ImmutableDictionary<(int From, int To), long>.Empty, zeros, zeros);
         return RingPlanner.Plan(from, to, load);
     }
 
-    private static RingPlan Steps(RingPool from, RingPool to) =>
-        Assert.IsType<RingResult.Steps>(PlanWithoutKeys(from, to)).Plan;
+    private static RingPlan Steps(RingPool from, RingPool to)
+    {
+        var plan = PlanWithoutKeys(from, to);
+        Assert.NotEmpty(plan.Moves);
+        return plan;
+    }
 }
