@@ -5,40 +5,9 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Sentinel;
 
-/// <summary>Observes a set from any of its Sentinels, which know the others and the servers. Changes nothing.</summary>
+/// <summary>Reads single Sentinels and servers. Changes nothing.</summary>
 internal static class SentinelReader
 {
-    private const int MaxSentinels = 64;
-
-    /// <summary>Reads the state of all Sentinels and servers.</summary>
-    /// <param name="seeds">Sentinels as "host:port"; one that answers is enough.</param>
-    /// <param name="name">The Sentinels' name for the master.</param>
-    public static async Task<ObservedSet> ReadAsync(
-        SentinelNodes nodes, IReadOnlyList<string> seeds, string name, CancellationToken cancellationToken)
-    {
-        var byEndpoint = new Dictionary<string, ObservedSentinel>(StringComparer.Ordinal);
-        var next = seeds;
-        while (next.Count > 0 && byEndpoint.Count < MaxSentinels)
-        {
-            var answers = await Task.WhenAll(
-                next.Select(endpoint => ReadSentinelAsync(nodes, endpoint, name, cancellationToken)));
-            foreach (var sentinel in answers)
-                byEndpoint[sentinel.Endpoint] = sentinel;
-            next = [.. OtherSentinels(byEndpoint.Values).Except(byEndpoint.Keys)];
-        }
-
-        var failing = byEndpoint.Values.Where(sentinel => sentinel.Problem is not null);
-        var answering = byEndpoint.Values.Where(sentinel => sentinel.Problem is null)
-            .DistinctBy(sentinel => sentinel.Id);
-        var sentinels = failing.Concat(answering)
-            .OrderBy(sentinel => sentinel.Endpoint, StringComparer.Ordinal)
-            .ToList();
-        var endpoints = KnownServers(sentinels).Distinct().Order(StringComparer.Ordinal);
-        var servers = await Task.WhenAll(
-            endpoints.Select(endpoint => ReadServerAsync(nodes, endpoint, cancellationToken)));
-        return new ObservedSet(name, [.. sentinels], [.. servers]);
-    }
-
     /// <summary>Reads the state of one Sentinel, or the reason why it can't be read.</summary>
     public static async Task<ObservedSentinel> ReadSentinelAsync(
         SentinelNodes nodes, string endpoint, string name, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Sentinel;
+using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Redis.Resp;
@@ -56,7 +57,7 @@ public sealed class SentinelServers : IAsyncDisposable
     {
         while (true)
         {
-            var seen = await SentinelReader.ReadAsync(Nodes, [AnySentinel], Name, cancellationToken);
+            var seen = await SentinelSetReader.ReadAsync(Nodes, Name, [], [new("any", AnySentinel)], cancellationToken);
             if (isSo(seen))
                 return seen;
             await Task.Delay(100, cancellationToken);
