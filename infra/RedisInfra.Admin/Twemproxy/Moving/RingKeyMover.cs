@@ -142,7 +142,7 @@ internal sealed class RingKeyMover
                 _context.Sending.Release();
         }
         if (isFirstCopy)
-            _context.Tally.AddCopied(_source, owner, keys.Count, bytes);
+            _context.Tally.AddCopied(keys.Count, bytes);
     }
 
     private bool CanMigrateTo(int owner)

@@ -10,10 +10,10 @@ public sealed record RingMoveOutcome(RingMoveResult Result)
     public bool IsResumed { get; init; }
 
     /// <summary>Number of keys that are at another server now; in cache mode, the number of deleted keys.</summary>
-    public long Keys => Pairs.Sum(pair => pair.Keys);
+    public long Keys { get; init; }
 
     /// <summary>Memory of the keys that this run copied, in bytes; each key counts once.</summary>
-    public long Bytes => Pairs.Sum(pair => pair.Bytes);
+    public long Bytes { get; init; }
 
     /// <summary>Number of times that a key was copied again because a client had changed it.</summary>
     public long ChangedAgain { get; init; }
@@ -29,7 +29,4 @@ public sealed record RingMoveOutcome(RingMoveResult Result)
 
     /// <summary>Duration of the whole run.</summary>
     public TimeSpan Elapsed { get; init; }
-
-    /// <summary>The moved keys by pairs of servers, without empty pairs.</summary>
-    public ImmutableArray<RingPairMoved> Pairs { get; init; } = [];
 }

@@ -123,14 +123,16 @@ public sealed class RingMover(
         }
 
         context.Tally.Step("deleting moved keys");
-        await AtEachServerAsync(context, server => RingSweeper.DropMovedAsync(context, server, cancellationToken));
+        var deleted = await Task.WhenAll(
+            context.Members.Select((_, server) => RingSweeper.DropMovedAsync(context, server, cancellationToken)));
         await VerifyAsync(context, cancellationToken);
         await RingMarkers.RemoveAsync(context, cancellationToken);
         context.Tally.Step("done");
         return outcome with
         {
-            Pairs = context.Tally.Pairs(change),
-            ChangedAgain = context.Tally.ChangedAgain,
+            Keys = deleted.Sum(),
+            Bytes = context.Tally.Progress.BytesDone,
+            ChangedAgain = context.Tally.Progress.ChangedAgain,
         };
     }
 

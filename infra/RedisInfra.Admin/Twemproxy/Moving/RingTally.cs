@@ -8,26 +8,21 @@ internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
 {
     private static readonly TimeSpan s_reportInterval = TimeSpan.FromMilliseconds(250);
     private readonly Lock _lock = new();
-    private readonly Dictionary<(int From, int To), (long Keys, long Bytes)> _copied = [];
-    private readonly Dictionary<(int From, int To), long> _deleted = [];
     private readonly long _start = time.GetTimestamp();
+    private long _keys;
+    private long _bytes;
     private long _changedAgain;
     private long _reportedAt;
     private string _step = "checking";
 
     public long Total { get; set; }
 
-    public long ChangedAgain => Interlocked.Read(ref _changedAgain);
-
     public RingMoveProgress Progress
     {
         get
         {
             lock (_lock)
-            {
-                return new RingMoveProgress(_step, _copied.Values.Sum(pair => pair.Keys), Total,
-                    _copied.Values.Sum(pair => pair.Bytes), _changedAgain, time.GetElapsedTime(_start));
-            }
+                return new RingMoveProgress(_step, _keys, Total, _bytes, _changedAgain, time.GetElapsedTime(_start));
         }
     }
 
@@ -38,12 +33,12 @@ internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
         options.Progress?.Invoke(Progress);
     }
 
-    public void AddCopied(int from, int to, long keys, long bytes)
+    public void AddCopied(long keys, long bytes)
     {
         lock (_lock)
         {
-            var before = _copied.GetValueOrDefault((from, to));
-            _copied[(from, to)] = (before.Keys + keys, before.Bytes + bytes);
+            _keys += keys;
+            _bytes += bytes;
         }
         ReportIfDue();
     }
@@ -52,29 +47,6 @@ internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
     {
         Interlocked.Add(ref _changedAgain, keys);
         ReportIfDue();
-    }
-
-    public void AddDeleted(int from, int to, long keys)
-    {
-        lock (_lock)
-            _deleted[(from, to)] = _deleted.GetValueOrDefault((from, to)) + keys;
-    }
-
-    public ImmutableArray<RingPairMoved> Pairs(RingChange change)
-    {
-        lock (_lock)
-        {
-            return
-            [
-                .. _deleted.Where(pair => pair.Value > 0)
-                    .OrderBy(pair => pair.Key)
-                    .Select(pair => new RingPairMoved(
-                        change.Members[pair.Key.From],
-                        change.Members[pair.Key.To],
-                        Keys: pair.Value,
-                        Bytes: _copied.GetValueOrDefault(pair.Key).Bytes)),
-            ];
-        }
     }
 
     private void ReportIfDue()
