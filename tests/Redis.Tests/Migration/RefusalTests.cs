@@ -67,7 +67,7 @@ public sealed class RefusalTests : IAsyncLifetime
         var request = _cluster.Out with
         {
             Desired = _cluster.Desired(4).WithWeights([0, 1, 1, 1]),
-            Limits = new() { MaxKeyBytes = 2_000_000 },
+            MaxKeyBytes = 2_000_000,
         };
 
         await RefusedAsync("RI3207", request);

@@ -6,12 +6,11 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <param name="KeysDone">Keys that have moved.</param>
 /// <param name="KeysTotal">Keys to move, counted when the plan was made.</param>
 /// <param name="BytesDone">Estimated bytes that have moved.</param>
-/// <param name="BytesTotal">Estimated bytes to move when the plan was made.</param>
 /// <param name="Elapsed">Time since the first slot.</param>
 /// <param name="Left">Estimated remaining time, or null if unknown.</param>
 /// <param name="IsPaused">Whether the move is paused.</param>
 public sealed record MoveProgress(
-    int SlotsDone, int SlotsTotal, long KeysDone, long KeysTotal, long BytesDone, long BytesTotal, TimeSpan Elapsed,
+    int SlotsDone, int SlotsTotal, long KeysDone, long KeysTotal, long BytesDone, TimeSpan Elapsed,
     TimeSpan? Left, bool IsPaused)
 {
     /// <summary>Average number of keys per second.</summary>

@@ -16,7 +16,6 @@ internal sealed class MoveTally(TimeProvider time)
     private long? _start;
     private int _slotsTotal;
     private long _keysTotal;
-    private long _bytesTotal;
     private int _slotsDone;
     private long _keysDone;
     private double _bytesDone;
@@ -41,14 +40,13 @@ internal sealed class MoveTally(TimeProvider time)
     }
 
     /// <summary>Adds a plan to the totals.</summary>
-    public void Plan(int slots, long keys, long bytes)
+    public void Plan(int slots, long keys)
     {
         lock (_lock)
         {
             _start ??= time.GetTimestamp();
             _slotsTotal = _slotsDone + slots;
             _keysTotal = _keysDone + keys;
-            _bytesTotal = (long)_bytesDone + bytes;
         }
     }
 
@@ -119,7 +117,7 @@ internal sealed class MoveTally(TimeProvider time)
             // The planned number is an estimate: clients add and delete keys.
             var keysTotal = Math.Max(_keysTotal, _keysDone);
             return new MoveProgress(_slotsDone, Math.Max(_slotsTotal, _slotsDone), _keysDone, keysTotal,
-                (long)_bytesDone, Math.Max(_bytesTotal, (long)_bytesDone), elapsed, Left(elapsed, keysTotal), isPaused);
+                (long)_bytesDone, elapsed, Left(elapsed, keysTotal), isPaused);
         }
     }
 

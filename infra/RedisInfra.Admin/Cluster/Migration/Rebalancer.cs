@@ -270,7 +270,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         if (result is RebalanceResult.Resume resume)
         {
             _options.Report?.Invoke($"finishing {resume.Items.Length} slot(s) that a stopped move left open");
-            context.Tally.Plan(resume.Items.Length, 0, 0);
+            context.Tally.Plan(resume.Items.Length, 0);
             await GuardedAsync(context, resume.KeepRole,
                 () => new OpenSlotRunner(context, observed, load).RunAsync(resume.Items));
             return;
@@ -279,7 +279,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         _begun = new SlotTarget(plan.Target!.After);
         var stage = plan.FirstStage();
         _options.Report?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
-        context.Tally.Plan(plan.Slots, plan.Keys, plan.Bytes);
+        context.Tally.Plan(plan.Slots, plan.Keys);
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
         await GuardedAsync(context, plan.KeepRole,
             () => plan.Method == MigrationMethod.Windows

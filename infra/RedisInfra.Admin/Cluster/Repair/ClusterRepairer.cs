@@ -17,15 +17,19 @@ namespace RedisInfra.Admin.Cluster.Repair;
 /// killed at any point; the next run reads the remaining work from the nodes.
 /// </summary>
 /// <param name="find">Discovers the cluster again, because members learn of more members when they meet.</param>
-/// <param name="options">Timeouts and callbacks.</param>
+/// <param name="report">Receives each finished step, and each new reason for waiting.</param>
 public sealed class ClusterRepairer(
-    INodes nodes, Func<CancellationToken, Task<DiscoveredCluster>> find, RepairOptions? options = null)
+    INodes nodes, Func<CancellationToken, Task<DiscoveredCluster>> find, Action<string>? report = null)
 {
-    private readonly RepairOptions _options = options ?? new RepairOptions();
-    private readonly List<RepairStep> _done = [];
-    private string _where = "Redis Cluster";
+    /// <summary>The time limit until a step has an effect or the members settle by themselves.</summary>
+    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(30);
 
-    private readonly MigrationLock _nodes = new(nodes, "Redis Cluster", [], options?.Moves, options?.Report);
+    /// <summary>The time after which a step without effect is repeated.</summary>
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+    private readonly List<RepairStep> _done = [];
+
+    private readonly MigrationLock _nodes = new(nodes, "Redis Cluster", [], options: null, report);
 
     /// <summary>Plans the first phase and the problems that need a person. Nothing is changed.</summary>
     public async Task<RepairPlan> PlanAsync(CancellationToken cancellationToken) =>
@@ -55,7 +59,7 @@ public sealed class ClusterRepairer(
                 ? "No step was finished."
                 : $"It keeps {Amounts.Count(_done.Count, "finished step")}.";
             var stopped = ServerErrors.ChangeStopped.At(
-                _where,
+                _nodes.Where,
                 $"The repair stopped. {reason}",
                 cause: state,
                 remedy: "Running the command again continues from there.");
@@ -71,7 +75,7 @@ public sealed class ClusterRepairer(
     private async Task<ImmutableArray<Diagnostic>> LoopAsync(CancellationToken cancellationToken)
     {
         var taken = new Dictionary<string, long>(StringComparer.Ordinal);
-        var nextStep = new Wait("the next step of the repair", _options.SettleTimeout, _options.Poll, _nodes.Time);
+        var nextStep = new Wait("the next step of the repair", s_settleTimeout, s_pollInterval, _nodes.Time);
         var lastReason = "";
         while (true)
         {
@@ -93,7 +97,7 @@ public sealed class ClusterRepairer(
                 {
                     nextStep.Renew();
                     _done.Add(step);
-                    _options.StepDone?.Invoke(step);
+                    report?.Invoke($"done: {RepairFormatter.Step(step)}");
                 }
                 taken[RepairFormatter.Step(step)] = _nodes.Time.GetTimestamp();
             }
@@ -101,7 +105,7 @@ public sealed class ClusterRepairer(
             if (due.Count == 0 && reason != lastReason)
             {
                 lastReason = reason;
-                _options.Report?.Invoke($"waiting: {reason}");
+                report?.Invoke($"waiting: {reason}");
             }
 
             if (!await nextStep.TryPauseAsync(cancellationToken))
@@ -112,7 +116,7 @@ public sealed class ClusterRepairer(
         {
             if (!taken.TryGetValue(RepairFormatter.Step(step), out var takenAt))
                 return true;
-            return _nodes.Time.GetElapsedTime(takenAt) > _options.RepeatAfter;
+            return _nodes.Time.GetElapsedTime(takenAt) > s_repeatAfter;
         }
     }
 
@@ -120,8 +124,7 @@ public sealed class ClusterRepairer(
         CancellationToken cancellationToken)
     {
         var cluster = await find(cancellationToken);
-        _where = $"Redis Cluster at {cluster.Name}";
-        _nodes.Where = _where;
+        _nodes.Where = $"Redis Cluster at {cluster.Name}";
         _nodes.Members = cluster.Members;
         // Members that disagree are repaired here, and the plan itself reports members that are unreachable.
         var foreign = cluster.Problems
@@ -132,11 +135,11 @@ public sealed class ClusterRepairer(
         if (foreign.Any(finding => finding.Severity == Severity.Error))
             return (cluster, new RepairPlan([], foreign, null));
         var counts = await OpenSlotReader.ReadAsync(_nodes, cluster.Observed, cancellationToken);
-        var plan = RepairPlanner.Plan(_where, cluster.Observed, counts);
+        var plan = RepairPlanner.Plan(_nodes.Where, cluster.Observed, counts);
         if (!plan.Steps.IsEmpty || plan.Waiting is not null)
             return (cluster, plan);
         var stranded = await StrandedKeys.FindAsync(
-            _nodes, _where, cluster.Observed, cluster.Members, cancellationToken);
+            _nodes, _nodes.Where, cluster.Observed, cluster.Members, cancellationToken);
         return (cluster, plan with { UnrepairedProblems = [.. plan.UnrepairedProblems, .. stranded] });
     }
 
@@ -175,7 +178,7 @@ public sealed class ClusterRepairer(
         var request = new RebalanceRequest(DesiredCluster.Remaining(cluster.Name, cluster.Members));
         try
         {
-            var moves = _options.Moves with { OnlyOpenSlots = true, ExpectedFingerprint = null };
+            var moves = new MoveOptions { OnlyOpenSlots = true, Report = report };
             await new Rebalancer(_nodes, request, moves).RunAsync(cancellationToken);
             return [];
         }
@@ -186,8 +189,8 @@ public sealed class ClusterRepairer(
     }
 
     private Diagnostic Unsettled(string reason) => ServerErrors.ChangeStopped.At(
-        _where,
-        $"The repair made no progress for {_options.SettleTimeout.TotalSeconds:0} s.",
+        _nodes.Where,
+        $"The repair made no progress for {s_settleTimeout.TotalSeconds:0} s.",
         cause: StoppedException.Explain(reason),
         remedy: "Check the log and the network of that member, and run the command again.");
 }

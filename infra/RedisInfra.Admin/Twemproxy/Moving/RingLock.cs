@@ -23,8 +23,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     private readonly Dictionary<string, long> _connections = [];
 
     /// <summary>The name of all connections of this run.</summary>
-    public string Name { get; } =
-        Prefix + (options.RunId ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)));
+    public string Name { get; } = Prefix + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 
     public TimeProvider Time => nodes.Time;
 

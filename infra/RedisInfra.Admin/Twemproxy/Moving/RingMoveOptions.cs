@@ -50,12 +50,6 @@ public sealed record RingMoveOptions
     /// </summary>
     public string? ExpectedFingerprint { get; init; }
 
-    /// <summary>
-    /// The name of this run, which distinguishes it from others at the same servers; without spaces. Null for a random
-    /// one.
-    /// </summary>
-    public string? RunId { get; init; }
-
     /// <summary>The time to wait for another run at the same servers before refusing. 8 s.</summary>
     public TimeSpan WaitForOthers { get; init; } = TimeSpan.FromSeconds(8);
 

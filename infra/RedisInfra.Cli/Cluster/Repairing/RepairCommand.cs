@@ -44,12 +44,7 @@ internal static class RepairCommand
     {
         await using var session = await ClusterSession.OpenAsync(target, cancellationToken);
         var repairer = new ClusterRepairer(
-            session.Nodes, cancellationToken => ClusterSession.FindAsync(target, cancellationToken), new RepairOptions
-            {
-                Moves = new() { Report = output.Report },
-                StepDone = step => output.Report($"done: {RepairFormatter.Step(step)}"),
-                Report = output.Report,
-            });
+            session.Nodes, cancellationToken => ClusterSession.FindAsync(target, cancellationToken), output.Report);
         var plan = await repairer.PlanAsync(cancellationToken);
         if (!output.IsJson)
         {

@@ -9,8 +9,8 @@ namespace RedisInfra.Model.Cluster.Observation;
 /// <param name="Policy">maxmemory-policy: noeviction, allkeys-lru, …</param>
 public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
 {
-    /// <summary>The percentage of maxmemory up to which a move may fill a server, unless another is set.</summary>
-    public const int UsualLimitPercent = 95;
+    /// <summary>The percentage of maxmemory up to which a move may fill a server.</summary>
+    private const int LimitPercent = 95;
 
     /// <summary>The <see cref="Room"/> of a server without maxmemory. It leaves space for sums.</summary>
     public const long UnlimitedRoom = long.MaxValue / 2;
@@ -24,10 +24,9 @@ public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
     /// <param name="where">The deployment, for messages.</param>
     /// <param name="server">The name of the server.</param>
     /// <param name="incomingBytes">The memory that the keys need.</param>
-    /// <param name="limitPercent">The percentage of maxmemory that the server must stay below.</param>
-    public Diagnostic? RefusalToReceive(string where, string server, long incomingBytes, int limitPercent)
+    public Diagnostic? RefusalToReceive(string where, string server, long incomingBytes)
     {
-        if (HasRoomFor(incomingBytes, limitPercent))
+        if (HasRoomFor(incomingBytes))
             return null;
 
         var consequence = Evicts
@@ -37,15 +36,15 @@ public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
             where,
             $"{server} uses {Amounts.Bytes(UsedBytes)} of {Amounts.Bytes(MaxBytes)} (maxmemory) "
                 + $"and would get {Amounts.Bytes(incomingBytes)}.",
-            cause: $"That is more than {limitPercent} %, and {consequence}.",
+            cause: $"That is more than {LimitPercent} %, and {consequence}.",
             remedy: "Increase its maxmemory, add shards, or decrease its weight.");
     }
 
-    /// <summary>The bytes that are free below a percentage of maxmemory; negative if the server uses more.</summary>
-    public long Room(int limitPercent) =>
-        MaxBytes <= 0 ? UnlimitedRoom : (MaxBytes / Percent * limitPercent) - UsedBytes;
+    /// <summary>The bytes that are free below the limit; negative if the server uses more.</summary>
+    public long Room() =>
+        MaxBytes <= 0 ? UnlimitedRoom : (MaxBytes / Percent * LimitPercent) - UsedBytes;
 
-    /// <summary>Whether the server stays below a percentage of its maxmemory with so many more bytes.</summary>
-    public bool HasRoomFor(long bytes, int limitPercent) =>
-        MaxBytes <= 0 || (Int128)(UsedBytes + bytes) * Percent < (Int128)MaxBytes * limitPercent;
+    /// <summary>Whether the server stays below the limit with so many more bytes.</summary>
+    public bool HasRoomFor(long bytes) =>
+        MaxBytes <= 0 || (Int128)(UsedBytes + bytes) * Percent < (Int128)MaxBytes * LimitPercent;
 }

@@ -32,7 +32,7 @@ internal sealed class FillState
         _slots = [.. input.PlannedMasters.Select(_ => new List<int>())];
         _fill = new long[_slots.Length];
         _roomLeft = [.. input.PlannedMasters.Select(master => load.Memory.TryGetValue(master.Name, out var use)
-            ? use.Room(input.Request.Limits.MaxMemoryPercent)
+            ? use.Room()
             : MemoryUse.UnlimitedRoom)];
         for (var slot = 0; slot < SlotRange.SlotCount; slot++)
             Add(slot, _owners[slot]);

@@ -9,7 +9,8 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// gets one of them killed for its memory.</summary>
 internal static class KeyChecks
 {
-    private const int MillisecondsPerSecond = 1000;
+    /// <summary>The assumed speed of MIGRATE for a big key: 50 MB/s.</summary>
+    private const long BytesPerMillisecond = 50_000;
 
     /// <summary>
     /// The cost of moving each slot, in bytes; a slot that can't be moved costs far more than any other.
@@ -56,12 +57,11 @@ internal static class KeyChecks
     /// <summary>The size in bytes of the biggest key that may be moved with MIGRATE.</summary>
     private static long Limit(RebalanceInput input)
     {
-        var limits = input.Request.Limits;
-        if (limits.MaxKeyBytes is { } bytes)
+        if (input.Request.MaxKeyBytes is { } bytes)
             return bytes;
         long timeoutMs = input.PlannedMasters.Select(master => master.View?.NodeTimeoutMs ?? 0).Where(ms => ms > 0)
             .DefaultIfEmpty(Formation.FormationDefaults.NodeTimeoutMs).Min();
-        return timeoutMs / RebalanceDefaults.NodeTimeoutParts * limits.BytesPerSecond / MillisecondsPerSecond;
+        return timeoutMs / RebalanceDefaults.NodeTimeoutParts * BytesPerMillisecond;
     }
 
     /// <summary>The biggest key for which all masters have the memory to move it, in bytes.</summary>

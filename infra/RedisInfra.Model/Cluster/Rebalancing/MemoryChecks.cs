@@ -1,3 +1,4 @@
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -11,13 +12,12 @@ internal static class MemoryChecks
 {
     public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
     {
-        var percent = draft.Input.Request.Limits.MaxMemoryPercent;
         foreach (var group in ByDestination(draft))
         {
             if (!draft.Load.Memory.TryGetValue(group.Key, out var memory))
                 continue;
             var moved = group.Sum(move => move.Bytes + move.Slots.Sum(slot => draft.Load.Slots[slot].OverheadBytes));
-            if (memory.RefusalToReceive(draft.Input.Where, group.Key, moved, percent) is { } refusal)
+            if (memory.RefusalToReceive(draft.Input.Where, group.Key, moved) is { } refusal)
                 yield return refusal;
         }
     }

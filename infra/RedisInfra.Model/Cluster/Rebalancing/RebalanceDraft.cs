@@ -7,7 +7,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>The moves that would balance the shards, before the checks whether they are allowed.</summary>
-internal sealed record RebalanceDraft(RebalanceInput Input, ViewScan Scan, ClusterLoad Load, OwnerChoice Choice)
+internal sealed record RebalanceDraft(RebalanceInput Input, ClusterLoad Load, OwnerChoice Choice)
 {
     public required MigrationMethod Method { get; init; }
 
@@ -19,13 +19,13 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ViewScan Scan, Clust
 
     public IReadOnlyList<int> Owners => Choice.Owners;
 
-    public static RebalanceDraft Create(RebalanceInput input, ViewScan scan, ClusterLoad load)
+    public static RebalanceDraft Create(RebalanceInput input, ClusterLoad load)
     {
         var method = MethodChecks.Choose(input);
         var today = new SlotMap(input.PlannedMasters);
         var choice = OwnerChoice.Make(input, load, today, KeyChecks.Costs(input, load, method));
         var fill = ShardFill.Of(input, load, choice.Owners);
-        return new RebalanceDraft(input, scan, load, choice)
+        return new RebalanceDraft(input, load, choice)
         {
             Method = method,
             Fill = fill,

@@ -46,10 +46,10 @@ public static class RebalancePlanner
             return new RebalanceResult.Refused(unowned);
         if (OwnershipChecks.NotServing(input) is { } down)
             return new RebalanceResult.NotReady(down);
-        return Moves(input, scan, load);
+        return Moves(input, load);
     }
 
-    private static RebalanceResult Moves(RebalanceInput input, ViewScan scan, ClusterLoad load)
+    private static RebalanceResult Moves(RebalanceInput input, ClusterLoad load)
     {
         var outdated = input.Request.Target?.RefusalFor(
             input.Where, input.Request.Desired.Shards.Length,
@@ -57,7 +57,7 @@ public static class RebalancePlanner
         if (outdated is not null)
             return new RebalanceResult.Refused([outdated]);
 
-        var draft = RebalanceDraft.Create(input, scan, load);
+        var draft = RebalanceDraft.Create(input, load);
         var refused = draft.Refusals();
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);

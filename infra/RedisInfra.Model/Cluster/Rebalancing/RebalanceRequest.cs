@@ -55,7 +55,12 @@ public sealed record RebalanceRequest(DesiredCluster Desired)
     /// <summary>The method; null for the best that all masters support.</summary>
     public MigrationMethod? Method { get; init; }
 
-    public RebalanceLimits Limits { get; init; } = new();
+    /// <summary>
+    /// The biggest key that is moved with MIGRATE, in bytes. Null for the size that moves in a quarter of the node
+    /// timeout: both nodes are blocked meanwhile, and a node that is blocked for the whole timeout is failed over
+    /// (redis #3396, #6999).
+    /// </summary>
+    public long? MaxKeyBytes { get; init; }
 
     /// <summary>All members that must answer: staying, then leaving ones, in the order of observation.</summary>
     public IEnumerable<Member> Members => Desired.Members.Concat(Leaving);

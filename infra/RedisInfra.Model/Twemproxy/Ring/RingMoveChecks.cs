@@ -107,7 +107,7 @@ public static class RingMoveChecks
         if (incoming == 0)
             yield break;
         var memory = new MemoryUse(server.UsedMemory, server.MaxMemory, server.Policy);
-        if (memory.RefusalToReceive(Where(server), "This server", incoming, MemoryUse.UsualLimitPercent) is { } refusal)
+        if (memory.RefusalToReceive(Where(server), "This server", incoming) is { } refusal)
         {
             var isNew = change.OldRing.Servers.All(old => old.Name != server.Server.Name);
             yield return refusal with { Remedy = RemedyForMemory(isNew, memory.Evicts) };
@@ -133,7 +133,7 @@ public static class RingMoveChecks
         var outgoing = (long)(leavingKeys * load.BytesPerKey(index));
         var memory = new MemoryUse(server.UsedMemory - outgoing, declaredMaxMemory, server.Policy);
         var isLowered = declaredMaxMemory < server.MaxMemory;
-        if (!isLowered || incoming == 0 || memory.HasRoomFor(incoming, MemoryUse.UsualLimitPercent))
+        if (!isLowered || incoming == 0 || memory.HasRoomFor(incoming))
             yield break;
         yield return ServerErrors.NotEnoughMemory.At(
             Where(server),

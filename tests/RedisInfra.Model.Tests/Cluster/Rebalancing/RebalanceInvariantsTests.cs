@@ -45,7 +45,7 @@ public sealed class RebalanceInvariantsTests
         cluster.AddShard();
         var request = cluster.Request();
         var situation = RebalanceInput.Create(cluster.Observe(request), request);
-        return RebalanceDraft.Create(situation, ViewScan.From(situation), ClusterLoad.Empty);
+        return RebalanceDraft.Create(situation, ClusterLoad.Empty);
     }
 
     private ImmutableArray<SlotMove> Changed(string from, Func<SlotMove, SlotMove> change) =>

@@ -85,7 +85,7 @@ public sealed class RebalanceLimitsTests
 
         Refusal("RI3207", cluster.Plan(cluster.Request("d-0"), load));
         Assert.IsType<RebalanceResult.Steps>(cluster.Plan(
-            cluster.Request("d-0") with { Limits = new RebalanceLimits { MaxKeyBytes = 60_000_000 } }, load));
+            cluster.Request("d-0") with { MaxKeyBytes = 60_000_000 }, load));
     }
 
     /// <summary>There are other slots to take.</summary>

@@ -87,7 +87,7 @@ public sealed class RebalanceOrderTests
         var situation = RebalanceInput.Create(cluster.Observe(request), request);
 
         var draft = RebalanceDraft.Create(
-            situation, ViewScan.From(situation), Model.Cluster.Observation.ClusterLoad.Empty);
+            situation, Model.Cluster.Observation.ClusterLoad.Empty);
 
         var runs = draft.Moves.Sum(move => move.Slots.Ranges.Count());
         Assert.InRange(draft.Choice.Looks, 1, 4 * runs + 2 * shards);
