@@ -22,8 +22,7 @@ internal sealed class ZookeeperConnection : IAsyncDisposable
     }
 
     /// <summary>The session in its present state.</summary>
-    public ZookeeperSession Session { get; private set; } =
-        new(0, ReadOnlyMemory<byte>.Empty, TimeSpan.Zero, 0);
+    public ZookeeperSession Session { get; private set; } = new(0, ReadOnlyMemory<byte>.Empty, 0);
 
     /// <summary>Starts or continues a session.</summary>
     /// <param name="stream">A stream to a server's client port; it is closed with the connection.</param>
@@ -93,16 +92,13 @@ internal sealed class ZookeeperConnection : IAsyncDisposable
             .Long(session?.Id ?? 0)
             .Bytes(session?.Key ?? new byte[KeyBytes])
             .Flag(false); // A read-only server isn't accepted.
-        using var deadline = new CancellationTokenSource(_timeout, _time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var reply = await ExchangeAsync(packet, linked.Token, cancellationToken);
+        var reply = await ExchangeAsync(packet, xid: null, cancellationToken);
         reply.Int(); // The version of the protocol.
         var grantedTimeoutMs = reply.Int();
         var id = reply.Long();
         if (grantedTimeoutMs <= 0 || id == 0)
             throw new ZookeeperException("the session", ZookeeperError.SessionExpired);
-        Session = new ZookeeperSession(
-            id, reply.Bytes(), TimeSpan.FromMilliseconds(grantedTimeoutMs), session?.LastZxid ?? 0);
+        Session = new ZookeeperSession(id, reply.Bytes(), session?.LastZxid ?? 0);
     }
 
     /// <summary>Sends a request and returns the reply.</summary>
@@ -118,12 +114,7 @@ internal sealed class ZookeeperConnection : IAsyncDisposable
     private async Task<JuteReader> RequestAsync(
         int xid, ZookeeperRequest request, JuteWriter packet, CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(_timeout, _time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var reply = await ExchangeAsync(packet, linked.Token, cancellationToken);
-        // Skips notifications of watches, which aren't used here.
-        while (reply.Int() != xid)
-            reply = await ReceiveAsync(linked.Token, cancellationToken);
+        var reply = await ExchangeAsync(packet, xid, cancellationToken);
         var zxid = reply.Long();
         if (zxid > Session.LastZxid)
             Session = Session with { LastZxid = zxid };
@@ -133,34 +124,24 @@ internal sealed class ZookeeperConnection : IAsyncDisposable
         return reply;
     }
 
-    private async Task<JuteReader> ExchangeAsync(
-        JuteWriter packet, CancellationToken deadline, CancellationToken cancellationToken)
+    /// <param name="xid">The number with which the reply begins; null for the handshake, which has none.</param>
+    private async Task<JuteReader> ExchangeAsync(JuteWriter packet, int? xid, CancellationToken cancellationToken)
     {
+        using var deadline = new CancellationTokenSource(_timeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            await _stream.WriteAsync(packet.ToPacket(), deadline);
-            await _stream.FlushAsync(deadline);
+            await _stream.WriteAsync(packet.ToPacket(), linked.Token);
+            await _stream.FlushAsync(linked.Token);
+            var reply = await JuteReader.ReceiveAsync(_stream, linked.Token);
+            // Skips notifications of watches, which aren't used here.
+            while (xid is not null && reply.Int() != xid)
+                reply = await JuteReader.ReceiveAsync(_stream, linked.Token);
+            return reply;
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw TimedOut(exception);
-        }
-
-        return await ReceiveAsync(deadline, cancellationToken);
-    }
-
-    private async Task<JuteReader> ReceiveAsync(CancellationToken deadline, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await JuteReader.ReceiveAsync(_stream, deadline);
-        }
-        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            throw TimedOut(exception);
+            throw new IOException($"ZooKeeper didn't answer within {_timeout.TotalSeconds:0.#} s", exception);
         }
     }
-
-    private IOException TimedOut(Exception inner) => new(
-        FormattableString.Invariant($"ZooKeeper didn't answer within {_timeout.TotalSeconds:0.#} s"), inner);
 }
