@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Documents;
 using Spectre.Console;
@@ -45,8 +46,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
         download.SetAction(DownloadAsync);
         return new("backup", "List, take, test, download, release and delete backups.")
         {
-            _jobs.Stack, _jobs.Json, list, run, verify, download, ReleaseCommand.Create(_jobs),
-            DeleteCommand.Create(_jobs), FingerprintCommand.Create(_jobs.Json),
+            CommonOptions.Stack, CommonOptions.Json, list, run, verify, download, ReleaseCommand.Create(_jobs),
+            DeleteCommand.Create(_jobs), FingerprintCommand.Create(),
         };
     }
 

@@ -19,31 +19,25 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
 {
     private static readonly JsonSerializerOptions s_json = new(Document.Options) { WriteIndented = true };
 
-    public Option<string?> Stack { get; } = StackOption.Create();
-
-    public Option<bool> Json { get; } =
-        new("--json", "-j") { Description = "Write one JSON document.", Recursive = true };
-
     public Argument<string?> Name { get; } = new("name")
     {
         Description = "The deployment; for a pool, NAME-POOL. Not needed if only one deployment has backups.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
-
     public async Task<bool> ConfirmAsync(ParseResult parsed, string question, CancellationToken cancellationToken)
     {
-        if (parsed.GetValue(Yes))
+        if (parsed.GetValue(CommonOptions.Yes))
             return true;
-        if (parsed.GetValue(Json) || !console.Profile.Capabilities.Interactive || Console.IsInputRedirected)
+        var hasTerminal = console.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
+        if (parsed.GetValue(CommonOptions.Json) || !hasTerminal)
         {
             throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
                 "backup", "Nothing was changed, because the command needs a confirmation.",
                 remedy: "Run it in a terminal, or add --yes."));
         }
 
-        var records = await ReadStateAsync(parsed, cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         await Target.ShowAsync(console, [Choose(records, parsed.GetValue(Name)).Pods], cancellationToken);
         return await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
     }
@@ -59,7 +53,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     public async Task<LogLine> RunAsync(
         ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
     {
-        var records = await ReadStateAsync(parsed, cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var record = Choose(records, parsed.GetValue(Name));
         if (command is [BackupLayout.RunCommand])
             records.Deployments.FirstOrDefault(deployment => deployment.Backups.Contains(record))?.RequireStarted();
@@ -70,7 +64,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         // alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
-        var result = await JobProgress.ShowAsync(console, hasBar: !parsed.GetValue(Json), progress =>
+        var result = await JobProgress.ShowAsync(console, hasBar: !parsed.GetValue(CommonOptions.Json), progress =>
         {
             download?.Progress = progress.ReportShare;
             return job.RunAsync(client, command, progress.Report, cancellationToken);
@@ -89,15 +83,12 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
 
     public async Task<int> WriteAsync(ParseResult parsed, object document, Action show)
     {
-        if (parsed.GetValue(Json))
+        if (parsed.GetValue(CommonOptions.Json))
             await parsed.InvocationConfiguration.Output.WriteLineAsync(JsonSerializer.Serialize(document, s_json));
         else
             show();
         return ExitCodes.Done;
     }
-
-    private Task<StackRecords> ReadStateAsync(ParseResult parsed, CancellationToken cancellationToken) =>
-        StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
 
     private static DeployedBackups Choose(StackRecords records, string? name)
     {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Cli.Backups;
@@ -26,7 +27,7 @@ internal static class DeleteCommand
         };
         Command delete = new("delete", "Delete a backup from the target.")
         {
-            jobs.Name, id, key, cluster, force, jobs.Yes,
+            jobs.Name, id, key, cluster, force, CommonOptions.Yes,
         };
         delete.Validators.Add(result =>
         {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
@@ -14,7 +15,7 @@ namespace RedisInfra.Cli.Backups;
 /// </summary>
 internal static class FingerprintCommand
 {
-    public static Command Create(Option<bool> json)
+    public static Command Create()
     {
         var file = new Argument<string?>("file")
         {
@@ -25,7 +26,7 @@ internal static class FingerprintCommand
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var fingerprint = new BackupSigner(ReadKey(parsed.GetValue(file))).Fingerprint;
-            var text = parsed.GetValue(json)
+            var text = parsed.GetValue(CommonOptions.Json)
                 ? JsonSerializer.Serialize(new { Fingerprint = fingerprint }, JsonText.Options) + "\n"
                 : $"{fingerprint}\n";
             await parsed.InvocationConfiguration.Output.WriteAsync(text.AsMemory(), cancellationToken);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Cli.Backups;
@@ -13,7 +14,7 @@ internal static class ReleaseCommand
         var all = new Option<bool>("--all") { Description = "Release all held backups of the deployment." };
         Command release = new("release", "Let a backup expire that is held after a drop of keys.")
         {
-            jobs.Name, id, all, jobs.Yes,
+            jobs.Name, id, all, CommonOptions.Yes,
         };
         release.Validators.Add(result =>
         {

@@ -15,8 +15,6 @@ namespace RedisInfra.Cli.Backups;
 internal sealed class RestoreCommand(IAnsiConsole console)
 {
     private readonly Argument<string> _name = new("name") { Description = "The deployment; for a pool, NAME-POOL." };
-    private readonly Option<string?> _stack = StackOption.Create();
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
     private readonly Option<int[]> _shards = Numbers("shards", "Only restore what these shards have lost.");
     private readonly Option<int[]> _databases = Numbers("databases", "Only restore these databases.");
 
@@ -43,7 +41,8 @@ internal sealed class RestoreCommand(IAnsiConsole console)
     {
         Command command = new("restore", "Bring back lost keys from a backup, or undo a FLUSHALL.")
         {
-            _name, _backup, _files, _beforeFlush, _shards, _databases, _abandon, _forgetFlush, _yes, _stack,
+            _name, _backup, _files, _beforeFlush, _shards, _databases, _abandon, _forgetFlush,
+            CommonOptions.Yes, CommonOptions.Stack,
         };
         command.Validators.Add(result =>
         {
@@ -81,12 +80,12 @@ internal sealed class RestoreCommand(IAnsiConsole console)
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var (deployed, restore) = Find(records, parsed.GetRequiredValue(_name));
         await Target.ShowAsync(console, [deployed.Location], cancellationToken);
         await using var deployment = await LiveDeployment.OpenAsync(deployed, cancellationToken);
-        var run = new RestoreRun(console, deployment, restore.InputsFor(deployment.Settings), parsed.GetValue(_yes))
+        var yes = parsed.GetValue(CommonOptions.Yes);
+        var run = new RestoreRun(console, deployment, restore.InputsFor(deployment.Settings), yes)
         {
             Backups = deployed.Backups.FirstOrDefault(backups => backups.Name == restore.Name),
         };

@@ -41,26 +41,12 @@ internal static class CompletionCommand
             """,
     };
 
-    /// <summary>
-    /// Adds the command, and makes the option --stack of all other commands suggest the stacks that have a file.
-    /// </summary>
     public static void AddTo(RootCommand root)
     {
-        foreach (var stack in OptionsOf(root).Where(option => option.Name == "--stack").Distinct())
-        {
-            // Without a help name, the help would list all stacks.
-            stack.HelpName = "stack";
-            stack.CompletionSources.Clear();
-            stack.CompletionSources.Add(context => new Project(ProjectFolder.Read(context.ParseResult)).Stacks);
-        }
-
         var shell = new Argument<string>("shell").AcceptOnlyFromAmong([.. s_scripts.Keys]);
         var command = new Command("completion", "Print the script with which a shell completes commands.") { shell };
         command.SetAction(
             parsed => parsed.InvocationConfiguration.Output.WriteLine(s_scripts[parsed.GetRequiredValue(shell)]));
         root.Add(command);
     }
-
-    private static IEnumerable<Option> OptionsOf(Command command) =>
-        command.Options.Concat(command.Subcommands.SelectMany(OptionsOf));
 }

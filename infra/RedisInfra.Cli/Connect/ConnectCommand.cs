@@ -23,7 +23,6 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         Description = "One command, after --. Default: the lines of the standard input.",
     };
 
-    private readonly Option<string?> _stack = StackOption.Create();
     private readonly Option<string?> _pod = StringOption("Only this pod, such as a replica or a Sentinel.", "--pod");
     private readonly Option<string?> _user = StringOption("A declared ACL user. Default: the administrator.", "--user");
     private readonly Option<string?> _pool = StringOption("The twemproxy pool, if there are several.", "--pool");
@@ -36,7 +35,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
     {
         var command = new Command("connect", "Open a Redis shell on a deployment, or send it one command.")
         {
-            _name, _command, _stack, _pod, _user, _pool, _namespace, _context,
+            _name, _command, CommonOptions.Stack, _pod, _user, _pool, _namespace, _context,
         };
         command.SetAction(RunAsync);
         return command;
@@ -85,7 +84,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         }
 
         var hasNamespace = parsed.GetValue(_namespace) is not null;
-        if (hasNamespace && parsed.GetValue(_stack) is not null)
+        if (hasNamespace && parsed.GetValue(CommonOptions.Stack) is not null)
         {
             yield return CommandLineErrors.InvalidOption.At(
                 "--stack", "--namespace is set, too, although a stack names its own namespace.",
@@ -106,8 +105,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         if (parsed.GetValue(_namespace) is { } @namespace)
             return (name, new PodLocation(@namespace, parsed.GetValue(_context), null));
 
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var deployment = records.Find(name);
         deployment.RequireStarted();
         var location = deployment.Location

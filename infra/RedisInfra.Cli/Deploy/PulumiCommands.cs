@@ -29,10 +29,6 @@ internal static class PulumiCommands
         ("logout", "Log out of that backend."),
     ];
 
-    private static readonly Option<string?> s_stack = StackOption.Create();
-
-    private static readonly Option<bool> s_yes = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
-
     private static readonly Option<FileInfo?> s_savePlan = new("--save-plan")
     {
         Description = "Save the plan to this file, for `redisinfra up --plan` on any machine.",
@@ -56,7 +52,7 @@ internal static class PulumiCommands
 
     private static Command CreateUpdate(string verb, string help, IAnsiConsole console)
     {
-        var command = new Command(verb, help) { s_stack, s_yes, s_rest };
+        var command = new Command(verb, help) { CommonOptions.Stack, CommonOptions.Yes, s_rest };
         if (verb != "refresh")
             PreviewReview.AddOptionsTo(command);
         if (verb is "preview" or "up")
@@ -64,14 +60,15 @@ internal static class PulumiCommands
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var guard = new ClusterGuard(new ClusterProbe(console));
-            var update = new Update(verb, Rest(parsed), parsed.GetValue(s_yes), guard, console)
+            var update = new Update(verb, Rest(parsed), parsed.GetValue(CommonOptions.Yes), guard, console)
             {
                 Review = PreviewReview.From(parsed),
                 Plan = new PlanHandover(parsed.GetValue(s_savePlan)?.FullName, parsed.GetValue(s_plan)?.FullName),
             };
             try
             {
-                return await update.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), cancellationToken);
+                return await update.RunAsync(
+                    ProjectFolder.Read(parsed), parsed.GetValue(CommonOptions.Stack), cancellationToken);
             }
             catch (Exception failure)
             {
@@ -85,11 +82,11 @@ internal static class PulumiCommands
     private static Command CreatePassThrough(string verb, string help)
     {
         var asksHelp = new Option<bool>("--help", "-h");
-        var command = new Command(verb, help) { s_stack, asksHelp, s_rest };
+        var command = new Command(verb, help) { CommonOptions.Stack, asksHelp, s_rest };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var folder = ProjectFolder.Read(parsed);
-            var name = parsed.GetValue(s_stack);
+            var name = parsed.GetValue(CommonOptions.Stack);
             var rest = Rest(parsed);
             // Without a selected stack, Pulumi would ask for one even if the project has only one.
             var readsUnnamedStack = verb == "stack" && name is null

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -31,6 +32,10 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
             return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)))[..16];
         }
     }
+
+    /// <summary>The stack that a command line names.</summary>
+    public static Task<Stack> FindAsync(ParseResult parsed, CancellationToken cancellationToken) =>
+        FindAsync(ProjectFolder.Read(parsed), parsed.GetValue(CommonOptions.Stack), cancellationToken);
 
     /// <summary>The named stack; else the stack in PULUMI_STACK, the selected stack, or the only stack.</summary>
     /// <exception cref="DiagnosticException">RI1001: there is no project. RI6025: no stack is selected.</exception>

@@ -27,15 +27,12 @@ internal sealed class EventsCommand(IAnsiConsole console)
     };
 
     private readonly Option<bool> _all = new("--all") { Description = "Also show waits and other routine steps." };
-    private readonly Option<bool> _json = new("--json", "-j") { Description = "Write one JSON document." };
-
-    private readonly Option<string?> _stack = StackOption.Create();
 
     public Command Create()
     {
         var command = new Command("events", "Show past failovers, switchovers and restarts, with their reasons.")
         {
-            _name, _since, _all, _json, _stack,
+            _name, _since, _all, CommonOptions.Json, CommonOptions.Stack,
         };
         command.SetAction(RunAsync);
         return command;
@@ -55,8 +52,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var period = ParsePeriod(parsed.GetValue(_since) ?? DefaultPeriod);
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var deployments = parsed.GetValue(_name) is { } name ? [records.Find(name)] : records.Deployments;
 
         List<PodHistory> pods = [];
@@ -65,7 +61,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
         // A fast clock on this machine would hide recent events.
         var now = pods.Min(pod => pod.ReadAt) ?? TimeProvider.System.GetUtcNow();
         var timeline = new EventTimeline(pods, now - period, showsRoutine: parsed.GetValue(_all));
-        if (parsed.GetValue(_json))
+        if (parsed.GetValue(CommonOptions.Json))
             await parsed.InvocationConfiguration.Output.WriteLineAsync(EventsView.ToJson(timeline));
         else if (deployments.Count == 0)
             console.WriteLine("The stack has no Redis.");

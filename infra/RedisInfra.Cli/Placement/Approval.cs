@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Redis.Diagnostics;
@@ -14,12 +15,14 @@ internal sealed class Approval(IAnsiConsole console, bool yes, IEnumerable<strin
 {
     private readonly HashSet<string> _off = [.. nodesOff];
 
+    public Approval(IAnsiConsole console, ParseResult parsed)
+        : this(console, parsed.GetValue(CommonOptions.Yes), parsed.GetValue(NodeIsOff) ?? [])
+    {
+    }
+
     private bool CanAsk => console.Profile.Capabilities.Interactive;
 
-    public static Option<bool> CreateYesOption() =>
-        new("--yes", "-y") { Description = "Don't ask whether to carry out the plan." };
-
-    public static Option<string[]> CreateNodeIsOffOption() => new("--node-is-off")
+    public static Option<string[]> NodeIsOff { get; } = new("--node-is-off")
     {
         Description = "You have checked that this machine is powered off. Repeat the option for each machine.",
         HelpName = "node",

@@ -9,32 +9,17 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Placement;
 
-/// <summary>The argument and the option with which a command chooses the deployment that it changes.</summary>
+/// <summary>The argument with which a command chooses the deployment that it changes.</summary>
 internal sealed class DeploymentOptions(IAnsiConsole console)
 {
     public Argument<string> Name { get; } = new("name") { Description = "The deployment." };
 
-    public Option<string?> Stack { get; } = StackOption.Create();
-
-    /// <summary>Runs work that throws an exception if it fails, and returns the exit code.</summary>
-    public Task<int> RunAsync(ParseResult parsed, Func<LiveDeployment, Task> work, CancellationToken cancellationToken)
-    {
-        return TryRunAsync(parsed, SucceedAsync, cancellationToken);
-
-        async Task<bool> SucceedAsync(LiveDeployment deployment)
-        {
-            await work(deployment);
-            return true;
-        }
-    }
-
     /// <summary>Connects to the chosen deployment, runs the work, and returns the exit code.</summary>
     /// <param name="work">Returns whether it has succeeded.</param>
-    public async Task<int> TryRunAsync(
+    public async Task<int> RunAsync(
         ParseResult parsed, Func<LiveDeployment, Task<bool>> work, CancellationToken cancellationToken)
     {
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var deployed = records.Find(parsed.GetRequiredValue(Name));
         await Target.ShowAsync(console, [deployed.Location], cancellationToken);
         try

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -15,14 +16,11 @@ internal sealed class FailoverCommand(IAnsiConsole console)
         Description = "Required: the machines of the masters are off. The masters' last writes may be lost.",
     };
 
-    private readonly Option<string[]> _nodeIsOff = Approval.CreateNodeIsOffOption();
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     public Command Create()
     {
         var command = new Command("failover", "Promote replicas in place of masters whose machines are off.")
         {
-            _deployment.Name, _lost, _nodeIsOff, _yes, _deployment.Stack,
+            _deployment.Name, _lost, Approval.NodeIsOff, CommonOptions.Yes, CommonOptions.Stack,
         };
         command.SetAction(RunAsync);
         return command;
@@ -38,8 +36,8 @@ internal sealed class FailoverCommand(IAnsiConsole console)
                 remedy: "To replace a master that runs, use `redisinfra switchover`. Otherwise add --lost."));
         }
 
-        var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
-        return _deployment.TryRunAsync(
+        var approval = new Approval(console, parsed);
+        return _deployment.RunAsync(
             parsed, live => new FailoverRun(console, live, approval).RunAsync(cancellationToken), cancellationToken);
     }
 }

@@ -22,16 +22,11 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         HelpName = "pod",
     };
 
-    private readonly Option<string?> _stack = StackOption.Create();
-
-    private readonly Option<string[]> _nodeIsOff = Approval.CreateNodeIsOffOption();
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     public Command Create()
     {
         var command = new Command("replace-node", "Start the pods of a node that is gone for good on other nodes.")
         {
-            _node, _nodeIsOff, _acceptDataLoss, _yes, _stack,
+            _node, Approval.NodeIsOff, _acceptDataLoss, CommonOptions.Yes, CommonOptions.Stack,
         };
         command.SetAction(RunAsync);
         return command;
@@ -60,11 +55,10 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         await Target.ShowAsync(console, records.Locations, cancellationToken);
         var node = parsed.GetRequiredValue(_node);
-        var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
+        var approval = new Approval(console, parsed);
         List<LiveDeployment> deployments = [];
         try
         {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Engine;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Placement;
@@ -14,24 +15,18 @@ internal sealed class SwitchoverCommand(IAnsiConsole console)
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     public Command Create()
     {
         var command = new Command("switchover", "Make a replica the master, without losing a write.")
         {
-            _deployment.Name, _pod, _yes, _deployment.Stack,
+            _deployment.Name, _pod, CommonOptions.Yes, CommonOptions.Stack,
         };
-        command.SetAction(RunAsync);
+        command.SetAction((parsed, cancellationToken) => _deployment.RunAsync(parsed, async deployment =>
+        {
+            var run = new SwitchoverRun(console, deployment, new Approval(console, parsed));
+            await run.RunAsync(parsed.GetValue(_pod), cancellationToken);
+            return true;
+        }, cancellationToken));
         return command;
-    }
-
-    private Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
-    {
-        var approval = new Approval(console, parsed.GetValue(_yes), nodesOff: []);
-        return _deployment.RunAsync(parsed, SwitchOverAsync, cancellationToken);
-
-        Task SwitchOverAsync(LiveDeployment deployment) =>
-            new SwitchoverRun(console, deployment, approval).RunAsync(parsed.GetValue(_pod), cancellationToken);
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
 using Spectre.Console;
 
@@ -15,28 +16,19 @@ internal sealed class RestartCommand(IAnsiConsole console)
         Arity = ArgumentArity.ZeroOrMore,
     };
 
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     public Command Create()
     {
         var command = new Command("restart", "Restart pods one after another, without losing a key.")
         {
-            _deployment.Name, _pods, _yes, _deployment.Stack,
+            _deployment.Name, _pods, CommonOptions.Yes, CommonOptions.Stack,
         };
-        command.SetAction(RunAsync);
-        return command;
-    }
-
-    private Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
-    {
-        var approval = new Approval(console, parsed.GetValue(_yes), nodesOff: []);
-        return _deployment.RunAsync(parsed, RestartAsync, cancellationToken);
-
-        async Task RestartAsync(LiveDeployment deployment)
+        command.SetAction((parsed, cancellationToken) => _deployment.RunAsync(parsed, async deployment =>
         {
             var restarter = await PodRestarter.OpenAsync(deployment.Settings, cancellationToken);
-            var run = new RestartRun(console, deployment, restarter, approval);
+            var run = new RestartRun(console, deployment, restarter, new Approval(console, parsed));
             await run.RunAsync(parsed.GetValue(_pods) ?? [], cancellationToken);
-        }
+            return true;
+        }, cancellationToken));
+        return command;
     }
 }

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Deployed;
@@ -10,9 +11,9 @@ namespace RedisInfra.Cli.Status;
 internal static class StateReader
 {
     public static async Task<StackRecords> ReadAsync(
-        IAnsiConsole console, string folder, string? name, CancellationToken cancellationToken)
+        IAnsiConsole console, ParseResult parsed, CancellationToken cancellationToken)
     {
-        var stack = await Stack.FindAsync(folder, name, cancellationToken);
+        var stack = await Stack.FindAsync(parsed, cancellationToken);
         var records = await ReadRecordsAsync(stack, cancellationToken);
         foreach (var unreadable in records.All.Except(records.Deployments))
             Terminal.Report($"warning: {unreadable.FormatError} This command leaves {unreadable.QualifiedName} out.");

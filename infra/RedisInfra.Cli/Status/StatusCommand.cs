@@ -18,18 +18,16 @@ internal static class StatusCommand
             Description = "The deployment. Default: all deployments of the stack.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var stack = StackOption.Create();
-        var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var watch = new Option<bool>("--watch", "-w") { Description = "Keep the status current until Ctrl-C." };
         var command = new Command(
             "status", "Show the health of a stack's deployments. Exit code 0: ok, 1: failing, 3: at risk, 4: unknown.")
         {
-            name, stack, json, watch,
+            name, CommonOptions.Stack, CommonOptions.Json, watch,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var found = await Stack.FindAsync(ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
-            var jsonOutput = parsed.GetValue(json) ? parsed.InvocationConfiguration.Output : null;
+            var found = await Stack.FindAsync(parsed, cancellationToken);
+            var jsonOutput = parsed.GetValue(CommonOptions.Json) ? parsed.InvocationConfiguration.Output : null;
             var output = new StatusOutput(console, jsonOutput);
             var hasFoundCluster = false;
 

@@ -14,23 +14,23 @@ internal static class RepairCommands
 {
     public static Command Create(IAnsiConsole console)
     {
-        var stack = StackOption.Create();
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
         var discard = new Option<string?>("--discard")
         {
             Description = "Start this pod empty, and repair no other. Its damaged files stay on the volume.",
             HelpName = "pod",
         };
-        var data = new Command("data", "Repair damaged data files, and keep a copy of them.") { discard, yes };
+        var data = new Command("data", "Repair damaged data files, and keep a copy of them.")
+        {
+            discard, CommonOptions.Yes,
+        };
         data.SetAction(async (parsed, cancellationToken) =>
         {
-            var records = await StateReader.ReadAsync(
-                console, ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
+            var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
             await Target.ShowAsync(console, records.Locations, cancellationToken);
             return await RepairAsync(
-                console, records, parsed.GetValue(discard), parsed.GetValue(yes), cancellationToken);
+                console, records, parsed.GetValue(discard), parsed.GetValue(CommonOptions.Yes), cancellationToken);
         });
-        return new Command("repair", "Repair servers that can't start.") { stack, data };
+        return new Command("repair", "Repair servers that can't start.") { CommonOptions.Stack, data };
     }
 
     internal static async Task<int> RepairAsync(

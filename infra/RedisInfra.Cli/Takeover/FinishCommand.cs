@@ -18,13 +18,11 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         Description = "Also finish if clients may have written to the old servers after the switch.",
     };
 
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     public Command Create()
     {
         var command = new Command("finish", "List the objects of the old installation, and delete them.")
         {
-            parent.Name, _acceptDataLoss, _yes,
+            parent.Name, _acceptDataLoss, CommonOptions.Yes,
         };
         command.SetAction(RunAsync);
         return command;
@@ -33,7 +31,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var (deployment, takeover) = await parent.FindAsync(parsed, cancellationToken);
-        var stack = await Stack.FindAsync(ProjectFolder.Read(parsed), parsed.GetValue(parent.Stack), cancellationToken);
+        var stack = await Stack.FindAsync(parsed, cancellationToken);
         await using var client = await takeover.Location.ConnectAsync(cancellationToken);
         var run = new FinishRun(stack, deployment, takeover, client);
         var work = await run.PrepareAsync(cancellationToken);
@@ -48,7 +46,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
                 remedy: "Copy their files if you may need these writes. Then add --accept-data-loss."));
         }
 
-        if (!parsed.GetValue(_yes))
+        if (!parsed.GetValue(CommonOptions.Yes))
             work = await ConfirmAsync(deployment.QualifiedName, run, work, cancellationToken);
 
         try

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
@@ -17,15 +18,13 @@ internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands par
         Description = "Accept that the old servers lack all that clients have written since the switch.",
     };
 
-    private readonly Option<bool> _yes = Approval.CreateYesOption();
-
     private string _lastProgress = "";
 
     public Command Create()
     {
         var command = new Command("rollback", "Start the old servers again, and give them their clients back.")
         {
-            parent.Name, _acceptDataLoss, _yes,
+            parent.Name, _acceptDataLoss, CommonOptions.Yes,
         };
         command.SetAction(RunAsync);
         return command;
@@ -69,7 +68,7 @@ internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands par
                 remedy: "To accept that, add --accept-data-loss."));
         }
 
-        await new Approval(console, parsed.GetValue(_yes), []).RequireYesAsync(name, "Roll back?", cancellationToken);
+        await new Approval(console, parsed).RequireYesAsync(name, "Roll back?", cancellationToken);
     }
 
     private void Report(string progress)

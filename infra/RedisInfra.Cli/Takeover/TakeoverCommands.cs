@@ -14,19 +14,16 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
 {
     public Argument<string> Name { get; } = new("name") { Description = "The deployment that has `takeover`." };
 
-    public Option<string?> Stack { get; } = StackOption.Create();
-
     public Command Create() => new("takeover", "Finish a takeover after its switch, or go back to the old servers.")
     {
-        Stack, new FinishCommand(console, this).Create(), new RollbackCommand(console, this).Create(),
+        CommonOptions.Stack, new FinishCommand(console, this).Create(), new RollbackCommand(console, this).Create(),
     };
 
     /// <exception cref="DiagnosticException">The stack has no such deployment, or it has no takeover.</exception>
     public async Task<(DeployedComponent Deployment, DeployedTakeover Takeover)> FindAsync(
         ParseResult parsed, CancellationToken cancellationToken)
     {
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var deployment = records.Find(parsed.GetRequiredValue(Name));
         var takeover = deployment.FindTakeover()
             ?? throw new DiagnosticException(CommandLineErrors.UnknownName.At(

@@ -20,9 +20,6 @@ internal sealed class TopCommand(IAnsiConsole console)
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<string?> _stack = StackOption.Create();
-
-    private readonly Option<bool> _json = new("--json", "-j") { Description = "Write one JSON document." };
     private readonly NumberOption _limit = NumberOption.Create("--limit", "Rows in each table. Default: 10.", 1, 64);
 
     private readonly NumberOption _loadTime = NumberOption.Duration(
@@ -37,7 +34,7 @@ internal sealed class TopCommand(IAnsiConsole console)
     {
         var command = new Command("top", "Show the busiest shards, the largest keys and hash tags, and hot keys.")
         {
-            _name, _stack, _json, _limit.Option, _loadTime.Option, _scanTime.Option,
+            _name, CommonOptions.Stack, CommonOptions.Json, _limit.Option, _loadTime.Option, _scanTime.Option,
         };
         command.SetAction(RunAsync);
         return command;
@@ -46,8 +43,7 @@ internal sealed class TopCommand(IAnsiConsole console)
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var reader = CreateReader(parsed);
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         List<DeploymentUsage> usages = [];
         foreach (var deployed in Choose(records, parsed.GetValue(_name)))
         {
@@ -58,7 +54,7 @@ internal sealed class TopCommand(IAnsiConsole console)
         }
 
         var view = new TopView(reader.Limit);
-        if (parsed.GetValue(_json))
+        if (parsed.GetValue(CommonOptions.Json))
             await parsed.InvocationConfiguration.Output.WriteLineAsync(view.ToJson(usages));
         else
             console.Write(view.Render(usages));

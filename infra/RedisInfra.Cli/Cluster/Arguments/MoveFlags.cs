@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Cli.Engine;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -37,17 +38,11 @@ internal sealed class MoveFlags
         HelpName = "HEX",
     };
 
-    public Option<bool> DryRun { get; } = new("--dry-run") { Description = "Show what would be done; change nothing." };
-
-    public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
-
-    public Option<bool> Json { get; } = new("--json", "-j") { Description = "Write one JSON document." };
-
     public void AddTo(Command command)
     {
         Option[] options =
         [
-            _balance.Option, _budget.Option, _gentle, _latency.Option, _method, _fingerprint, DryRun, Yes, Json,
+            _balance.Option, _budget.Option, _gentle, _latency.Option, _method, _fingerprint, CommonOptions.DryRun, CommonOptions.Yes, CommonOptions.Json,
         ];
         foreach (var option in options)
             command.Add(option);
@@ -72,8 +67,8 @@ internal sealed class MoveFlags
                 "--method", $"There is no method \"{text}\".", $"Use one of these: {string.Join(", ", s_methods)}.");
         }
 
-        return new MoveSettings(options, (MethodChoice)Math.Max(0, method), parsed.GetValue(DryRun),
-            parsed.GetValue(Yes), parsed.GetValue(Json))
+        return new MoveSettings(options, (MethodChoice)Math.Max(0, method), parsed.GetValue(CommonOptions.DryRun),
+            parsed.GetValue(CommonOptions.Yes), parsed.GetValue(CommonOptions.Json))
         {
             Balance = _balance.Read(parsed, findings),
         };

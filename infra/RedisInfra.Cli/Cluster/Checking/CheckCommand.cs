@@ -3,6 +3,7 @@ using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
@@ -18,11 +19,10 @@ internal static class CheckCommand
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {
         var target = new TargetOptions(variable);
-        var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var command = new Command("check", "Check that all members agree, and check slots, open slots, replication "
             + "links, replicas and balance. The exit code is 1 if something is wrong.")
         {
-            json,
+            CommonOptions.Json,
         };
         target.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
@@ -30,7 +30,7 @@ internal static class CheckCommand
             var findings = new Findings();
             var cluster = target.Read(parsed, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(CommonOptions.Json), cluster.Timeout,
                 (output, cancellationToken) => CheckAsync(cluster, output, cancellationToken), cancellationToken);
         });
         return command;

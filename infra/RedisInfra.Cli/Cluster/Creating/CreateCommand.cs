@@ -4,6 +4,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
@@ -22,13 +23,10 @@ internal static class CreateCommand
     {
         var target = new TargetOptions(variable, clusterExists: false);
         var replicas = NumberOption.Create("--replicas", "Replicas of each master. Default: 0.", 0, MaxReplicas);
-        var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done; change nothing." };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
-        var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var command = new Command("create", "Create a cluster of empty servers. Members of a shard are placed on "
             + "different hosts where possible. Servers that have keys or belong to another cluster are refused.")
         {
-            replicas.Option, dryRun, yes, json,
+            replicas.Option, CommonOptions.DryRun, CommonOptions.Yes, CommonOptions.Json,
         };
         target.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
@@ -39,10 +37,10 @@ internal static class CreateCommand
             var desired = findings.Any ? null : CreateLayout.Create(cluster.Nodes, count, findings);
             findings.ThrowIfAny();
             return CommandRun.RunAsync(
-                console, parsed, parsed.GetValue(json), timeout: null, RunAsync, cancellationToken);
+                console, parsed, parsed.GetValue(CommonOptions.Json), timeout: null, RunAsync, cancellationToken);
 
             Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken) =>
-                FormAsync(cluster, desired!, parsed.GetValue(dryRun), parsed.GetValue(yes), output, cancellationToken);
+                FormAsync(cluster, desired!, parsed.GetValue(CommonOptions.DryRun), parsed.GetValue(CommonOptions.Yes), output, cancellationToken);
         });
         return command;
     }

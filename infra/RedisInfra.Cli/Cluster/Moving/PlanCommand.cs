@@ -5,6 +5,7 @@ using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Topology;
 using Spectre.Console;
@@ -21,12 +22,11 @@ internal static class PlanCommand
         var balance = new BalanceOption();
         var leaving = new AddressList(
             "--leaving", "The shards to drain: a member of each, by address or by the first digits of the id.");
-        var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var markdown = new Option<bool>("--markdown") { Description = "Write Markdown, for a pull request." };
         var command = new Command(
             "plan", "Show which slots would move where, with how many keys and bytes. Changes nothing.")
         {
-            weights.Option, balance.Option, leaving.Option, json, markdown,
+            weights.Option, balance.Option, leaving.Option, CommonOptions.Json, markdown,
         };
         target.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
@@ -35,13 +35,13 @@ internal static class PlanCommand
             var cluster = target.Read(parsed, findings);
             var shares = weights.Read(parsed, findings);
             var even = balance.Read(parsed, findings);
-            if (parsed.GetValue(json) && parsed.GetValue(markdown))
+            if (parsed.GetValue(CommonOptions.Json) && parsed.GetValue(markdown))
             {
                 findings.Mismatch("--markdown", "--json is set, too.", "Remove one of the two options.");
             }
 
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(CommonOptions.Json), cluster.Timeout,
                 (output, cancellationToken) => PlanAsync(
                     cluster, shares, even, leaving.Texts(parsed), parsed.GetValue(markdown), output, cancellationToken),
                 cancellationToken);

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Cluster.Repair;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -15,14 +16,11 @@ internal static class RepairCommand
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {
         var target = new TargetOptions(variable);
-        var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done first; change nothing." };
-        var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
-        var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
         var command = new Command("repair", "Make the repairs that can't lose a key: reconnect members with CLUSTER "
             + "MEET, finish or close slots that an interrupted migration left open, and give masters replicas. Other "
             + "problems are reported with the reason, and then the exit code is 1.")
         {
-            dryRun, yes, json,
+            CommonOptions.DryRun, CommonOptions.Yes, CommonOptions.Json,
         };
         target.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
@@ -30,8 +28,8 @@ internal static class RepairCommand
             var findings = new Findings();
             var cluster = target.Read(parsed, findings);
             findings.ThrowIfAny();
-            var settings = (parsed.GetValue(dryRun), parsed.GetValue(yes));
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+            var settings = (parsed.GetValue(CommonOptions.DryRun), parsed.GetValue(CommonOptions.Yes));
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(CommonOptions.Json), cluster.Timeout,
                 (output, cancellationToken) => RepairAsync(cluster, settings, output, cancellationToken),
                 cancellationToken);
         });
