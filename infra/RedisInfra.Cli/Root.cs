@@ -32,7 +32,7 @@ internal static class Root
         root.Add(new TopCommand(console).Create());
         root.Add(new EventsCommand(console).Create());
         root.Add(new ConnectCommand(console).Create());
-        root.Add(new InspectCommand(console, Environment.GetEnvironmentVariable).Create());
+        root.Add(new InspectCommand(console).Create());
         root.Add(new TakeoverCommands(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(new RestoreCommand(console).Create());
@@ -41,7 +41,7 @@ internal static class Root
         root.Add(new RestartCommand(console).Create());
         root.Add(new FailoverCommand(console).Create());
         root.Add(new ReplaceNodeCommand(console).Create());
-        root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
+        root.Add(ClusterCommands.Create(console));
         CompletionCommand.AddTo(root);
         GroupedHelp.AddTo(root, console);
         return root;

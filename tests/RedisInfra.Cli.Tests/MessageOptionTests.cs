@@ -66,7 +66,6 @@ public partial class MessageOptionTests
         // These files only show a message after the user has given the option, or to a command that can ask.
         ($"{Cli}Backups/BackupJobRunner.cs", ["backup delete", "backup release"]),
         ($"{Cli}Cluster/ShardChoice.cs", ["cluster plan"]),
-        ($"{Cli}Cluster/Commands/CommandOutput.cs", ["cluster create", "cluster drain", "cluster repair"]),
         ($"{Cli}Cluster/", s_clusterCommands),
     ];
 

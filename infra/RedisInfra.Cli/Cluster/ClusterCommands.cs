@@ -10,17 +10,16 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary><c>redisinfra cluster create | plan | rebalance | drain | check | repair</c>.</summary>
 internal static class ClusterCommands
 {
-    /// <param name="variable">Reads an environment variable: the password may be in one.</param>
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
         var cluster = new Command("cluster", "Create, plan, rebalance, drain, check and repair any Redis Cluster, with "
             + "or without Kubernetes, without losing a key.");
-        cluster.Add(CreateCommand.Create(console, variable));
-        cluster.Add(PlanCommand.Create(console, variable));
-        cluster.Add(RebalanceCommand.Create(console, variable));
-        cluster.Add(DrainCommand.Create(console, variable));
-        cluster.Add(CheckCommand.Create(console, variable));
-        cluster.Add(RepairCommand.Create(console, variable));
+        cluster.Add(CreateCommand.Create(console));
+        cluster.Add(PlanCommand.Create(console));
+        cluster.Add(RebalanceCommand.Create(console));
+        cluster.Add(DrainCommand.Create(console));
+        cluster.Add(CheckCommand.Create(console));
+        cluster.Add(RepairCommand.Create(console));
         return cluster;
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
@@ -10,20 +11,10 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Cli.Cluster;
 
 /// <summary>A cluster that was found, and connections to its members.</summary>
-internal sealed class ClusterSession : IAsyncDisposable
+internal sealed record ClusterSession(DiscoveredCluster Cluster, ClusterConnections Nodes) : IAsyncDisposable
 {
     private static readonly TimeSpan s_meetTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(500);
-
-    private ClusterSession(DiscoveredCluster cluster, ClusterConnections nodes)
-    {
-        Cluster = cluster;
-        Nodes = nodes;
-    }
-
-    public DiscoveredCluster Cluster { get; }
-
-    public ClusterConnections Nodes { get; }
 
     /// <exception cref="DiagnosticException">None of the named members answers.</exception>
     public static async Task<ClusterSession> OpenAsync(ClusterTarget target, CancellationToken cancellationToken)
@@ -49,7 +40,7 @@ internal sealed class ClusterSession : IAsyncDisposable
     /// </summary>
     /// <exception cref="DiagnosticException">All reasons why the cluster is refused.</exception>
     public static async Task<ClusterSession> OpenWholeAsync(
-        ClusterTarget target, Action<string> report, CancellationToken cancellationToken)
+        ClusterTarget target, CommandOutput output, CancellationToken cancellationToken)
     {
         var wait = new Wait("all members to know each other", s_meetTimeout, s_retryPause, TimeProvider.System);
         var hasReported = false;
@@ -65,7 +56,7 @@ internal sealed class ClusterSession : IAsyncDisposable
                 throw new DiagnosticException(refused);
 
             if (!hasReported)
-                report($"waiting: {refused[0].Text}");
+                output.Report($"waiting: {refused[0].Text}");
             hasReported = true;
 
             if (!await wait.TryPauseAsync(cancellationToken))

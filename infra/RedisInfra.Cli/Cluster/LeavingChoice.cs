@@ -14,11 +14,12 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary>Finds the members that should leave a cluster.</summary>
 internal static class LeavingChoice
 {
-    /// <summary>The request; null if it is impossible. The reason is then added to the findings.</summary>
+    /// <exception cref="DiagnosticException">All reasons why the request is impossible.</exception>
     /// <param name="names">Addresses, or the first digits of ids.</param>
-    public static async Task<RemovalRequest?> RequestAsync(
-        ClusterSession session, ImmutableArray<string> names, Findings findings, CancellationToken cancellationToken)
+    public static async Task<RemovalRequest> RequestAsync(
+        ClusterSession session, ImmutableArray<string> names, CancellationToken cancellationToken)
     {
+        var findings = new Findings();
         var cluster = session.Cluster;
         var leaving = new HashSet<string>(StringComparer.Ordinal);
         var forgotten = new List<Member>();
@@ -46,8 +47,8 @@ internal static class LeavingChoice
         {
             findings.Add(ClusterErrors.TooFewMasters.At(
                 "--leaving", $"{Amounts.Count(masters, "master")} would remain."));
-            return null;
         }
+        findings.ThrowIfAny();
 
         return RemovalRequest.Create(cluster.Name, cluster.Members.Concat(forgotten), leaving);
     }

@@ -11,13 +11,13 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary>Builds the request for moving slots: the masters that leave, and each shard's weight.</summary>
 internal static class ShardChoice
 {
-    /// <summary>The request; null if it is impossible. The reason is then added to the findings.</summary>
+    /// <exception cref="DiagnosticException">All reasons why the request is impossible.</exception>
     /// <param name="weights">The weights, by a member's address or id.</param>
     /// <param name="leaving">Any member of each shard to drain, because a master may have become a replica.</param>
-    public static RebalanceRequest? Request(
-        DiscoveredCluster cluster, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving,
-        Findings findings)
+    public static RebalanceRequest Request(
+        DiscoveredCluster cluster, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving)
     {
+        var findings = new Findings();
         var leavingShards = leaving
             .Select(text => FindMember(cluster, "--leaving", text, findings))
             .OfType<Member>()
@@ -31,7 +31,7 @@ internal static class ShardChoice
 
             if (leavingShards.Contains(member.Shard))
             {
-                findings.Mismatch(
+                findings.Invalid(
                     "--weights", $"{node} is also given in --leaving, and a member that leaves gets no slots.",
                     "Remove the member from one of the two options.");
             }
@@ -47,8 +47,8 @@ internal static class ShardChoice
             var option = leavingShards.Count > 0 ? "--leaving" : "--nodes";
             findings.Add(ClusterErrors.TooFewMasters.At(
                 option, $"{Amounts.Count(staying.Count, "master")} would remain."));
-            return null;
         }
+        findings.ThrowIfAny();
 
         // Shards are numbered without gaps: those that leave come after those that stay.
         var desired = DesiredCluster.Create(cluster.Name, Renumber(staying, firstShard: 0))

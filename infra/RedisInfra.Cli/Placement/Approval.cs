@@ -20,7 +20,7 @@ internal sealed class Approval(IAnsiConsole console, bool yes, IEnumerable<strin
     {
     }
 
-    private bool CanAsk => console.Profile.Capabilities.Interactive;
+    public bool CanAsk { get; init; } = console.Profile.Capabilities.Interactive;
 
     public static Option<string[]> NodeIsOff { get; } = new("--node-is-off")
     {

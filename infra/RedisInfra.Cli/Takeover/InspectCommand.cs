@@ -18,7 +18,7 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Takeover;
 
 /// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It only reads the source.</summary>
-internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?> variable)
+internal sealed class InspectCommand(IAnsiConsole console)
 {
     private readonly Option<string?> _service = StringOption("A Service of the servers or Sentinels.", "--service");
     private readonly AddressList _nodes = new("--nodes", "Addresses of servers or Sentinels.");
@@ -33,7 +33,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
     private readonly Option<bool> _csharp = new("--csharp") { Description = "Print C# instead of a stack file." };
     private readonly Option<string?> _out = StringOption("Write a new project into this folder.", "--out");
     private readonly Option<string?> _stack = StringOption("The stack of that project. Default: dev.", "--stack", "-s");
-    private readonly AccessOptions _access = new(variable);
+    private readonly AccessOptions _access = new();
 
     public Command Create()
     {
@@ -43,7 +43,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         };
         _access.AddTo(command);
         command.SetAction((parsed, cancellationToken) => CommandRun.RunAsync(
-            console, parsed, isJson: false, timeout: null,
+            console, parsed, timeout: null,
             (_, cancellationToken) => RunAsync(parsed, cancellationToken), cancellationToken));
         return command;
     }
@@ -159,12 +159,12 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         if (parsed.GetValue(_out) is not { Length: > 0 } folder)
         {
             if (parsed.GetValue(_stack) is not null)
-                findings.Mismatch("--stack", "This option needs --out.", "Add --out, or remove the option.");
+                findings.Invalid("--stack", "This option needs --out.", "Add --out, or remove the option.");
             return null;
         }
 
         if (parsed.GetValue(_csharp))
-            findings.Mismatch("--out", "It writes a stack file, but --csharp is set.", "Remove one of the options.");
+            findings.Invalid("--out", "It writes a stack file, but --csharp is set.", "Remove one of the options.");
         var project = new NewProject(folder, parsed.GetValue(_stack) ?? "dev");
         project.Check(findings);
         return project;
@@ -189,12 +189,12 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         var count = sources.Count(isSet => isSet);
         if (count != 1)
         {
-            findings.Mismatch(
+            findings.Invalid(
                 "--service, --nodes, --nutcracker-file", $"{count} of these options are set.", "Set exactly one.");
         }
 
         if (request is { Service: not null, Namespace: "" })
-            findings.Mismatch("--service", "This option needs --namespace.", "Add --namespace.");
+            findings.Invalid("--service", "This option needs --namespace.", "Add --namespace.");
         var project = ReadProject(parsed, findings);
         // The updates of a new project run in another folder than this command.
         if (project is not null && request.NutcrackerFile is { Length: > 0 } file)

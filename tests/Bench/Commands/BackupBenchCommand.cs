@@ -3,6 +3,7 @@ using RedisInfra.Bench.Backups;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -40,7 +41,7 @@ internal static class BackupBenchCommand
         var shared = new ServerBenchOptions("The servers");
         var command = new Command("backup", "A backup of 3 shards and its restore into 3 and 5, beside redis-cli.")
         {
-            keys.Option, bytes.Option, rounds.Option, import, shared.Server, shared.Json,
+            keys.Option, bytes.Option, rounds.Option, import, shared.Server, CommonOptions.Json,
         };
         command.SetAction((parsed, token) =>
         {
@@ -50,7 +51,7 @@ internal static class BackupBenchCommand
                 rounds.ReadWhole(parsed, findings) ?? 3);
             findings.ThrowIfAny();
             return CommandRun.RunAsync(
-                console, parsed, parsed.GetValue(shared.Json), null,
+                console, parsed, null,
                 (output, stop) => RunAsync(CreateBench(stop), times, output), token);
 
             BackupBench CreateBench(CancellationToken stop) =>

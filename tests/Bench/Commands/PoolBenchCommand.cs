@@ -4,6 +4,7 @@ using RedisInfra.Bench.Rings;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -24,7 +25,7 @@ internal static class PoolBenchCommand
         var command = new Command("pool", "Forming a twemproxy pool of 108 servers and growing it by 8, compared with "
             + "plain MIGRATE.")
         {
-            shards.Option, added.Option, keys.Option, shared.Server, shared.Load, shared.Json,
+            shards.Option, added.Option, keys.Option, shared.Server, shared.Load, CommonOptions.Json,
         };
         command.SetAction((parsed, token) =>
         {
@@ -40,7 +41,7 @@ internal static class PoolBenchCommand
             var addedCount = added.ReadWhole(parsed, findings) ?? DefaultAdded;
             findings.ThrowIfAny();
             return CommandRun.RunAsync(
-                console, parsed, parsed.GetValue(shared.Json), null,
+                console, parsed, null,
                 (output, stop) => RunAsync(options, shardCount, addedCount, output, stop), token);
         });
         return command;

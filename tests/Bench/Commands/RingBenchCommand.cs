@@ -4,6 +4,7 @@ using RedisInfra.Bench.Rings;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -23,7 +24,8 @@ internal static class RingBenchCommand
         var command = new Command("ring", "Moving a twemproxy's ring from 4 servers to 6 and back, beside what two "
             + "servers do alone with MIGRATE.")
         {
-            keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Load, rate.Option, idle.Option, shared.Json,
+            keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Load, rate.Option, idle.Option,
+            CommonOptions.Json,
         };
         command.SetAction((parsed, token) =>
         {
@@ -44,7 +46,7 @@ internal static class RingBenchCommand
             };
             findings.ThrowIfAny();
             return CommandRun.RunAsync(
-                console, parsed, parsed.GetValue(shared.Json), null,
+                console, parsed, null,
                 (output, stop) => RunAsync(options, output, stop), token);
         });
         return command;

@@ -28,8 +28,6 @@ internal sealed class ServerBenchOptions
         DefaultValueFactory = _ => s_loads[0],
     };
 
-    public Option<bool> Json { get; } = new("--json", "-j") { Description = "One JSON document." };
-
     public ServerBuild Build(ParseResult parsed) => ServerBuild.Named(parsed.GetRequiredValue(Server));
 
     public bool WithLoad(ParseResult parsed) => parsed.GetValue(Load) != "off";

@@ -6,7 +6,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Cli.Cluster.Arguments;
 
 /// <summary>The options for logging in to servers.</summary>
-internal sealed class AccessOptions(Func<string, string?> variable)
+internal sealed class AccessOptions
 {
     private readonly Option<string?> _user = new("--user") { Description = "The ACL user. Default: the default user." };
 
@@ -52,7 +52,7 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         };
         if (access is { User: not null, Password: null })
         {
-            findings.Mismatch(
+            findings.Invalid(
                 "--user", "The user has no password.",
                 "Give the password in REDISINFRA_PASSWORD or with --password-file.");
         }
@@ -66,7 +66,7 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         var file = parsed.GetValue(_passwordFile);
         if (given is not null && file is not null)
         {
-            findings.Mismatch("--password", "--password-file is set, too.", "Remove one of the two options.");
+            findings.Invalid("--password", "--password-file is set, too.", "Remove one of the two options.");
             return null;
         }
 
@@ -74,7 +74,8 @@ internal sealed class AccessOptions(Func<string, string?> variable)
             return ArgumentFile.ReadPassword(_passwordFile, file, findings);
 
         string[] variables = ["REDISINFRA_PASSWORD", "REDISCLI_AUTH"];
-        return given ?? variables.Select(variable).FirstOrDefault(value => !string.IsNullOrEmpty(value));
+        return given ?? variables.Select(Environment.GetEnvironmentVariable)
+            .FirstOrDefault(value => !string.IsNullOrEmpty(value));
     }
 
     private TlsSettings? Tls(ParseResult parsed, Findings findings)
@@ -85,7 +86,7 @@ internal sealed class AccessOptions(Func<string, string?> variable)
             if (file is not null || parsed.GetValue(_skipNameCheck))
             {
                 var option = file is null ? "--skip-name-check" : "--ca";
-                findings.Mismatch(option, "This option needs --tls.", "Add --tls, or remove the option.");
+                findings.Invalid(option, "This option needs --tls.", "Add --tls, or remove the option.");
             }
 
             return null;

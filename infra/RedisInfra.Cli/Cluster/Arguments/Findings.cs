@@ -10,12 +10,8 @@ internal sealed class Findings
 
     public bool Any => _errors.Count > 0;
 
-    /// <summary>The value of an option is invalid.</summary>
+    /// <summary>An option is missing, has an invalid value, or doesn't fit another option.</summary>
     public void Invalid(string option, string text, string remedy) =>
-        Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
-
-    /// <summary>An option is missing, or doesn't fit another option.</summary>
-    public void Mismatch(string option, string text, string remedy) =>
         Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
 
     public void Add(Diagnostic error) => _errors.Add(error);

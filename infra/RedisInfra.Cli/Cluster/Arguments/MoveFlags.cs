@@ -1,6 +1,10 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -8,8 +12,7 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 internal sealed class MoveFlags
 {
     private const int FingerprintDigits = 16;
-    private static readonly string[] s_methods =
-        [.. Enum.GetNames<MethodChoice>().Select(name => name.ToLowerInvariant())];
+    private static readonly string[] s_methods = ["auto", "windows", "atomic"];
 
     private readonly BalanceOption _balance = new();
 
@@ -42,7 +45,8 @@ internal sealed class MoveFlags
     {
         Option[] options =
         [
-            _balance.Option, _budget.Option, _gentle, _latency.Option, _method, _fingerprint, CommonOptions.DryRun, CommonOptions.Yes, CommonOptions.Json,
+            _balance.Option, _budget.Option, _gentle, _latency.Option, _method, _fingerprint,
+            CommonOptions.DryRun, CommonOptions.Yes, CommonOptions.Json,
         ];
         foreach (var option in options)
             command.Add(option);
@@ -50,6 +54,7 @@ internal sealed class MoveFlags
 
     public MoveSettings Read(ParseResult parsed, TimeSpan? timeout, Findings findings)
     {
+        var method = parsed.GetValue(_method) ?? "auto";
         var defaults = new MoveOptions();
         var options = defaults with
         {
@@ -57,21 +62,16 @@ internal sealed class MoveFlags
             Gentle = parsed.GetValue(_gentle),
             LatencyLimit = _latency.Read(parsed, findings) is { } limit ? TimeSpan.FromMilliseconds(limit) : null,
             Timeout = timeout ?? defaults.Timeout,
+            Method = method == "windows" ? MigrationMethod.Windows : null,
             ExpectedFingerprint = Fingerprint(parsed, findings),
         };
-        var text = parsed.GetValue(_method) ?? s_methods[0];
-        var method = Array.IndexOf(s_methods, text);
-        if (method < 0)
+        if (!s_methods.Contains(method))
         {
             findings.Invalid(
-                "--method", $"There is no method \"{text}\".", $"Use one of these: {string.Join(", ", s_methods)}.");
+                "--method", $"There is no method \"{method}\".", $"Use one of these: {string.Join(", ", s_methods)}.");
         }
 
-        return new MoveSettings(options, (MethodChoice)Math.Max(0, method), parsed.GetValue(CommonOptions.DryRun),
-            parsed.GetValue(CommonOptions.Yes), parsed.GetValue(CommonOptions.Json))
-        {
-            Balance = _balance.Read(parsed, findings),
-        };
+        return new MoveSettings(options, IsAtomic: method == "atomic", _balance.Read(parsed, findings));
     }
 
     private string? Fingerprint(ParseResult parsed, Findings findings)
@@ -84,5 +84,26 @@ internal sealed class MoveFlags
             "--fingerprint", $"\"{text}\" isn't 16 hexadecimal digits.",
             "Use the fingerprint that `redisinfra cluster plan` printed.");
         return null;
+    }
+}
+
+/// <summary>The values of <see cref="MoveFlags"/>.</summary>
+/// <param name="IsAtomic">Whether the servers' own migration is demanded, which depends on their engine.</param>
+internal sealed record MoveSettings(MoveOptions Move, bool IsAtomic, SlotBalance Balance)
+{
+    /// <exception cref="DiagnosticException">The servers don't support the requested method.</exception>
+    public MoveOptions For(ObservedCluster cluster)
+    {
+        if (!IsAtomic)
+            return Move;
+
+        var methods = cluster.Live.Select(view => view.Method).Distinct().ToList();
+        if (methods is [MigrationMethod.RedisImport or MigrationMethod.ValkeyMigrateSlots])
+            return Move with { Method = methods[0] };
+
+        throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
+            "--method", "The members don't all support the same atomic method.",
+            cause: "Redis has one from 8.4 on, and Valkey has another from 9 on.",
+            remedy: "Use auto, or upgrade the members."));
     }
 }

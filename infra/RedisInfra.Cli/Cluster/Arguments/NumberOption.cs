@@ -5,27 +5,15 @@ using RedisInfra.Stacks.Reading;
 namespace RedisInfra.Cli.Cluster.Arguments;
 
 /// <summary>An option with a number or a duration within a range. An invalid value becomes a finding.</summary>
-internal sealed class NumberOption
+internal sealed class NumberOption(string name, string description, string helpName, double min, double max)
 {
-    private readonly double _min;
-    private readonly double _max;
-    private readonly bool _isDuration;
-
-    private NumberOption(string name, string description, string helpName, double min, double max, bool isDuration)
-    {
-        _min = min;
-        _max = max;
-        _isDuration = isDuration;
-        Option = new Option<string?>(name) { Description = description, HelpName = helpName };
-    }
-
-    public Option<string?> Option { get; }
+    public Option<string?> Option { get; } = new(name) { Description = description, HelpName = helpName };
 
     public static NumberOption Create(string name, string description, double min, double max) =>
-        new(name, description, "N", min, max, isDuration: false);
+        new(name, description, "N", min, max);
 
     public static NumberOption Duration(string name, string description, TimeSpan min, TimeSpan max) =>
-        new(name, description, "TIME", min.TotalSeconds, max.TotalSeconds, isDuration: true);
+        new(name, description, "TIME", min.TotalSeconds, max.TotalSeconds);
 
     /// <summary>The number; null when it is missing or invalid.</summary>
     public double? Read(ParseResult parsed, Findings findings)
@@ -39,7 +27,7 @@ internal sealed class NumberOption
         if (isNumber && IsInRange(number))
             return number;
 
-        Refuse(text, string.Create(CultureInfo.InvariantCulture, $"{_min} to {_max}"), findings);
+        Refuse(text, string.Create(CultureInfo.InvariantCulture, $"{min} to {max}"), findings);
         return null;
     }
 
@@ -50,7 +38,7 @@ internal sealed class NumberOption
         if (number is null || number == Math.Floor(number.Value))
             return (int?)number;
 
-        Refuse(parsed.GetValue(Option)!, string.Create(CultureInfo.InvariantCulture, $"{_min} to {_max}, whole"),
+        Refuse(parsed.GetValue(Option)!, string.Create(CultureInfo.InvariantCulture, $"{min} to {max}, whole"),
             findings);
         return null;
     }
@@ -62,15 +50,15 @@ internal sealed class NumberOption
         if (text is null)
             return null;
 
-        if (_isDuration && Durations.TryParse(text, out var duration) && IsInRange(duration.TotalSeconds))
+        if (Durations.TryParse(text, out var duration) && IsInRange(duration.TotalSeconds))
             return duration;
 
         Refuse(text, string.Create(CultureInfo.InvariantCulture,
-            $"{_min:0}s to {TimeSpan.FromSeconds(_max).TotalHours:0}h with its unit"), findings);
+            $"{min:0}s to {TimeSpan.FromSeconds(max).TotalHours:0}h with its unit"), findings);
         return null;
     }
 
-    private bool IsInRange(double number) => number >= _min && number <= _max;
+    private bool IsInRange(double number) => number >= min && number <= max;
 
     private void Refuse(string text, string range, Findings findings) =>
         findings.Invalid(Option.Name, $"\"{text}\" isn't {range}.", "Use such a value, or leave the option out.");

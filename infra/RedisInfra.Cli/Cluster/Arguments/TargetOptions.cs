@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace RedisInfra.Cli.Cluster.Arguments;
 
 /// <summary>The options that every cluster command has.</summary>
-internal sealed class TargetOptions(Func<string, string?> variable, bool clusterExists = true)
+internal sealed class TargetOptions(bool clusterExists = true)
 {
     private readonly AddressList _nodes = new("--nodes", clusterExists
         ? "Members of the cluster. One reachable member is enough to find the others."
@@ -12,7 +12,7 @@ internal sealed class TargetOptions(Func<string, string?> variable, bool cluster
     private readonly AddressList _without = new(
         "--without", "Members that are permanently down and own no slots. They may be unreachable.");
 
-    private readonly AccessOptions _access = new(variable);
+    private readonly AccessOptions _access = new();
 
     private readonly NumberOption _timeout = NumberOption.Duration(
         "--timeout", "The timeout of the whole command: 30s, 10m, 2h.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(7));
@@ -33,14 +33,14 @@ internal sealed class TargetOptions(Func<string, string?> variable, bool cluster
         var nodes = _nodes.Read(parsed, findings);
         if (_nodes.Texts(parsed).IsEmpty)
         {
-            findings.Mismatch(
+            findings.Invalid(
                 "--nodes", "No member is named.", "Give host:port of at least one member of the cluster.");
         }
 
         var without = _without.Read(parsed, findings);
         foreach (var both in without.Intersect(nodes))
         {
-            findings.Mismatch(
+            findings.Invalid(
                 "--without", $"{both} is also given in --nodes.", "Remove the member from one of the two options.");
         }
 

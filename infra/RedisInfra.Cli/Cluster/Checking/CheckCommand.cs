@@ -16,9 +16,9 @@ namespace RedisInfra.Cli.Cluster.Checking;
 /// <summary><c>redisinfra cluster check</c>: exit code 1 when the cluster isn't ok.</summary>
 internal static class CheckCommand
 {
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
-        var target = new TargetOptions(variable);
+        var target = new TargetOptions();
         var command = new Command("check", "Check that all members agree, and check slots, open slots, replication "
             + "links, replicas and balance. The exit code is 1 if something is wrong.")
         {
@@ -30,7 +30,7 @@ internal static class CheckCommand
             var findings = new Findings();
             var cluster = target.Read(parsed, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(CommonOptions.Json), cluster.Timeout,
+            return CommandRun.RunAsync(console, parsed, cluster.Timeout,
                 (output, cancellationToken) => CheckAsync(cluster, output, cancellationToken), cancellationToken);
         });
         return command;

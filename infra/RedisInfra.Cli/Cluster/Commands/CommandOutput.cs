@@ -1,5 +1,8 @@
+using System.CommandLine;
 using System.Text.Json;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -10,8 +13,12 @@ namespace RedisInfra.Cli.Cluster.Commands;
 /// The output of a cluster command. People get tables and lines; with --json the standard output is one document, and
 /// progress goes to the standard error.
 /// </summary>
-internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextWriter Error, bool IsJson)
+internal sealed record CommandOutput(IAnsiConsole Console, ParseResult Parsed)
 {
+    public bool IsJson => Parsed.GetValue(CommonOptions.Json);
+
+    public bool IsDryRun => Parsed.GetValue(CommonOptions.DryRun);
+
     /// <summary>Whether the output is an interactive terminal.</summary>
     public bool IsLive => !IsJson && Console.Profile.Capabilities.Interactive;
 
@@ -19,8 +26,15 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
     public void Report(string line)
     {
         if (IsJson)
-            Error.WriteLine(line);
+            Parsed.InvocationConfiguration.Error.WriteLine(line);
         else
+            Console.WriteLine(line);
+    }
+
+    /// <summary>Writes lines for people, unless a document is wanted in their place.</summary>
+    public void Show(IEnumerable<string> lines)
+    {
+        foreach (var line in IsJson ? [] : lines)
             Console.WriteLine(line);
     }
 
@@ -30,26 +44,18 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
         if (IsLive)
             Terminal.Report(ErrorText.Format(message));
         else
-            Error.WriteLine(ErrorText.Format(message));
+            Parsed.InvocationConfiguration.Error.WriteLine(ErrorText.Format(message));
     }
 
     /// <summary>Writes the document, when one is wanted.</summary>
     public void Write(object document)
     {
         if (IsJson)
-            Out.WriteLine(JsonSerializer.Serialize(document, JsonText.Options));
+            Parsed.InvocationConfiguration.Output.WriteLine(JsonSerializer.Serialize(document, JsonText.Options));
     }
 
-    /// <summary>Asks for a confirmation.</summary>
-    /// <exception cref="DiagnosticException">There is no terminal to ask at.</exception>
-    public async Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken)
-    {
-        if (!IsLive || System.Console.IsInputRedirected)
-        {
-            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
-                "plan", remedy: "Check the plan, and run the command again with --yes."));
-        }
-
-        return await Confirmation.AskAsync(Console, question, defaultAnswer: false, cancellationToken);
-    }
+    /// <inheritdoc cref="Approval.RequireYesAsync"/>
+    public Task RequireYesAsync(string question, CancellationToken cancellationToken) =>
+        new Approval(Console, Parsed) { CanAsk = IsLive && !System.Console.IsInputRedirected }
+            .RequireYesAsync("plan", question, cancellationToken);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Common;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using Spectre.Console;
@@ -13,11 +14,10 @@ namespace RedisInfra.Cli.Cluster.Commands;
 internal static class CommandRun
 {
     public static async Task<int> RunAsync(
-        IAnsiConsole console, ParseResult parsed, bool isJson, TimeSpan? timeout,
+        IAnsiConsole console, ParseResult parsed, TimeSpan? timeout,
         Func<CommandOutput, CancellationToken, Task<int>> work, CancellationToken cancellationToken)
     {
-        var output = new CommandOutput(
-            console, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error, isJson);
+        var output = new CommandOutput(console, parsed);
         using var limit = timeout is { } time ? new CancellationTokenSource(time) : new CancellationTokenSource();
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
@@ -50,7 +50,7 @@ internal static class CommandRun
         return new
         {
             Error = message,
-            Diagnostics = JsonText.ToDocuments(findings ?? []),
+            Diagnostics = (findings ?? []).Select(FindingItem.From),
             Done = progress is null ? null : new { Slots = progress.SlotsDone, Keys = progress.KeysDone },
             Left = progress is null ? null : new
             {

@@ -12,17 +12,4 @@ internal static class JsonText
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
-
-    public static IReadOnlyList<object> ToDocuments(IEnumerable<Diagnostic> diagnostics) =>
-    [
-        .. diagnostics.Select(diagnostic => new
-        {
-            diagnostic.Code,
-            Severity = diagnostic.Severity.ToString().ToLowerInvariant(),
-            diagnostic.Where,
-            diagnostic.Text,
-            diagnostic.Cause,
-            diagnostic.Remedy,
-        }),
-    ];
 }

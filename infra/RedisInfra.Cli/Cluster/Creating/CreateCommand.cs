@@ -19,9 +19,9 @@ internal static class CreateCommand
 {
     private const int MaxReplicas = 5;
 
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
-        var target = new TargetOptions(variable, clusterExists: false);
+        var target = new TargetOptions(clusterExists: false);
         var replicas = NumberOption.Create("--replicas", "Replicas of each master. Default: 0.", 0, MaxReplicas);
         var command = new Command("create", "Create a cluster of empty servers. Members of a shard are placed on "
             + "different hosts where possible. Servers that have keys or belong to another cluster are refused.")
@@ -36,18 +36,14 @@ internal static class CreateCommand
             var count = replicas.ReadWhole(parsed, findings) ?? 0;
             var desired = findings.Any ? null : CreateLayout.Create(cluster.Nodes, count, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(
-                console, parsed, parsed.GetValue(CommonOptions.Json), timeout: null, RunAsync, cancellationToken);
-
-            Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken) =>
-                FormAsync(cluster, desired!, parsed.GetValue(CommonOptions.DryRun), parsed.GetValue(CommonOptions.Yes), output, cancellationToken);
+            return CommandRun.RunAsync(console, parsed, timeout: null,
+                (output, token) => FormAsync(cluster, desired!, output, token), cancellationToken);
         });
         return command;
     }
 
     private static async Task<int> FormAsync(
-        ClusterTarget target, DesiredCluster desired, bool isDryRun, bool yes, CommandOutput output,
-        CancellationToken cancellationToken)
+        ClusterTarget target, DesiredCluster desired, CommandOutput output, CancellationToken cancellationToken)
     {
         await using var nodes = new ClusterConnections(new DirectConnector(), target.Access);
         await RequireAllAsync(nodes, desired, cancellationToken);
@@ -67,15 +63,14 @@ internal static class CreateCommand
         else
             output.Report(FormationFormatter.Plan(plan, desired));
 
-        if (isDryRun)
+        if (output.IsDryRun)
         {
             output.Write(Document(desired, "dry-run"));
             return ExitCodes.Done;
         }
 
-        var needsConfirmation = isNew && !yes;
-        if (needsConfirmation && !await output.ConfirmAsync("Create this cluster?", cancellationToken))
-            throw new OperationCanceledException();
+        if (isNew)
+            await output.RequireYesAsync("Create this cluster?", cancellationToken);
 
         var outcome = await former.FormAsync(cancellationToken);
         output.Report($"the cluster is ready after {Amounts.Time(outcome.Elapsed)}: all members agree");

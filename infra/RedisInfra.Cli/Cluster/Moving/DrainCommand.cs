@@ -9,9 +9,9 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// <summary><c>redisinfra cluster drain</c>.</summary>
 internal static class DrainCommand
 {
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
-        var target = new TargetOptions(variable);
+        var target = new TargetOptions();
         var leaving = new AddressList("--leaving", "The members to remove, by address or by the first digits of the "
             + "id. A master is removed together with its replicas.");
         var keep = new Option<bool>("--keep")
@@ -33,39 +33,24 @@ internal static class DrainCommand
             var settings = flags.Read(parsed, cluster.Timeout, findings);
             var names = leaving.Texts(parsed);
             if (names.IsEmpty)
-            {
-                findings.Mismatch("--leaving", "No member is named.", "Give host:port of the members that leave.");
-            }
+                findings.Invalid("--leaving", "No member is named.", "Give host:port of the members that leave.");
 
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, settings.IsJson, timeout: null, RunAsync, cancellationToken);
+            return CommandRun.RunAsync(console, parsed, timeout: null, RunAsync, cancellationToken);
 
-            Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken) => parsed.GetValue(keep)
-                ? EmptyAsync(cluster, names, settings, output, cancellationToken)
-                : LeaveAsync(cluster, names, settings, output, cancellationToken);
+            async Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken)
+            {
+                await using var session = await ClusterSession.OpenWholeAsync(cluster, output, cancellationToken);
+                if (parsed.GetValue(keep))
+                {
+                    var moves = ShardChoice.Request(session.Cluster, weights: [], names);
+                    return await MoveSession.RunAsync(session, moves, settings, output, cancellationToken);
+                }
+
+                var removal = await LeavingChoice.RequestAsync(session, names, cancellationToken);
+                return await DrainSession.RunAsync(session, removal, settings, output, cancellationToken);
+            }
         });
         return command;
-    }
-
-    private static async Task<int> EmptyAsync(
-        ClusterTarget target, ImmutableArray<string> leaving, MoveSettings settings, CommandOutput output,
-        CancellationToken cancellationToken)
-    {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
-        var findings = new Findings();
-        var request = ShardChoice.Request(session.Cluster, [], leaving, findings);
-        findings.ThrowIfAny();
-        return await MoveSession.RunAsync(session, request!, settings, output, cancellationToken);
-    }
-
-    private static async Task<int> LeaveAsync(
-        ClusterTarget target, ImmutableArray<string> leaving, MoveSettings settings, CommandOutput output,
-        CancellationToken cancellationToken)
-    {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
-        var findings = new Findings();
-        var request = await LeavingChoice.RequestAsync(session, leaving, findings, cancellationToken);
-        findings.ThrowIfAny();
-        return await DrainSession.RunAsync(session, request!, settings, output, cancellationToken);
     }
 }

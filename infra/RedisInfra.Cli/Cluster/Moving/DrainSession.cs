@@ -1,10 +1,12 @@
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
-using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
+using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Moving;
 
@@ -20,23 +22,20 @@ internal static class DrainSession
         request = request with { Balance = settings.Balance };
         var options = new DrainOptions
         {
-            Moves = settings.Move with { Method = MoveSession.Method(settings.Method, session) },
+            Moves = settings.For(session.Cluster.Observed),
             Report = output.Report,
             StepDone = step => output.Report($"done: {DrainFormatter.Step(step)}"),
         };
-        var plan = await PlanAsync(new ClusterDrainer(session.Nodes, request, options), output, cancellationToken);
-        DrainView.Show(output, plan, request);
-        if (plan.Removal is RemovalResult.Gone || settings.IsDryRun)
+        var drainer = new ClusterDrainer(session.Nodes, request, options);
+        var plan = await SettledPlan.MakeAsync(drainer.PlanAsync, ReasonToWait, output, cancellationToken);
+        output.Show(DrainFormatter.Lines(plan, request));
+        if (plan.Removal is RemovalResult.Gone || output.IsDryRun)
         {
-            output.Write(new { Plan = DrainView.Document(plan, request), Outcome = (object?)null });
+            output.Write(new { Plan = Document(plan, request), Outcome = (object?)null });
             return ExitCodes.Done;
         }
 
-        if (!settings.Yes && !await output.ConfirmAsync("Remove these members?", cancellationToken))
-        {
-            output.Report("nothing was changed");
-            return ExitCodes.Failed;
-        }
+        await output.RequireYesAsync("Remove these members?", cancellationToken);
 
         // Only the plan that was shown may run: a cluster that has changed since is refused.
         options = options with { ExpectedFingerprint = options.Moves.ExpectedFingerprint ?? plan.Fingerprint };
@@ -44,16 +43,10 @@ internal static class DrainSession
         var outcome = await new ProgressDisplay(output, TimeProvider.System).RunAsync(
             options.Moves, moves => new ClusterDrainer(session.Nodes, request, options with { Moves = moves })
                 .RunAsync(cancellationToken));
-        DrainView.Show(output, outcome);
-        output.Write(new { Plan = DrainView.Document(plan, request), Outcome = DrainView.Document(outcome) });
+        Show(output, outcome);
+        output.Write(new { Plan = Document(plan, request), Outcome = Document(outcome) });
         return ExitCodes.Done;
     }
-
-    /// <inheritdoc cref="SettledPlan"/>
-    /// <exception cref="DiagnosticException">The drain is refused.</exception>
-    private static Task<DrainPlan> PlanAsync(
-        ClusterDrainer drainer, CommandOutput output, CancellationToken cancellationToken) =>
-        SettledPlan.MakeAsync(drainer.PlanAsync, ReasonToWait, output, cancellationToken);
 
     private static string? ReasonToWait(DrainPlan plan)
     {
@@ -61,4 +54,36 @@ internal static class DrainSession
             throw new DiagnosticException(plan.Refusals);
         return (plan.Removal as RemovalResult.NotReady)?.Reason;
     }
+
+    private static void Show(CommandOutput output, DrainOutcome outcome)
+    {
+        var totals = outcome.Totals;
+        var amount = PlanFormatter.Amount(totals.Slots, totals.Keys, totals.Bytes);
+        var steps = DrainFormatter.Summary(outcome.Done);
+        output.Report($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {steps}");
+        foreach (var member in outcome.Unreached)
+        {
+            output.Report($"{member.Name} doesn't answer. Don't start it in this network again as it is, because its "
+                + $"disk still has the old node. {DestructiveAdvice.ResetMember(member.Name, Evidence.None)}");
+        }
+    }
+
+    private static object Document(DrainPlan plan, RemovalRequest request) => new
+    {
+        Leaving = request.Leaving.Select(member => member.Name),
+        Steps = plan.Removal is RemovalResult.Steps steps ? steps.Items.Select(DrainFormatter.Step) : [],
+        plan.Fingerprint,
+        Moves = PlanDocument.From(plan.Moves),
+    };
+
+    private static object Document(DrainOutcome outcome) => new
+    {
+        outcome.Totals.Slots,
+        outcome.Totals.Keys,
+        outcome.Totals.Bytes,
+        Seconds = Math.Round(outcome.Elapsed.TotalSeconds, 3),
+        Steps = outcome.Done.Select(DrainFormatter.Step),
+        Unreached = outcome.Unreached.Select(member => member.Name),
+        Moves = outcome.Moves.Select(MoveItem.Create),
+    };
 }

@@ -3,7 +3,6 @@ using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
-using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
@@ -15,9 +14,9 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// <summary><c>redisinfra cluster plan</c>.</summary>
 internal static class PlanCommand
 {
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
-        var target = new TargetOptions(variable);
+        var target = new TargetOptions();
         var weights = new WeightOption();
         var balance = new BalanceOption();
         var leaving = new AddressList(
@@ -36,37 +35,24 @@ internal static class PlanCommand
             var shares = weights.Read(parsed, findings);
             var even = balance.Read(parsed, findings);
             if (parsed.GetValue(CommonOptions.Json) && parsed.GetValue(markdown))
-            {
-                findings.Mismatch("--markdown", "--json is set, too.", "Remove one of the two options.");
-            }
+                findings.Invalid("--markdown", "--json is set, too.", "Remove one of the two options.");
 
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(CommonOptions.Json), cluster.Timeout,
-                (output, cancellationToken) => PlanAsync(
-                    cluster, shares, even, leaving.Texts(parsed), parsed.GetValue(markdown), output, cancellationToken),
-                cancellationToken);
+            return CommandRun.RunAsync(console, parsed, cluster.Timeout, RunAsync, cancellationToken);
+
+            async Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken)
+            {
+                await using var session = await ClusterSession.OpenWholeAsync(cluster, output, cancellationToken);
+                var request = ShardChoice.Request(session.Cluster, shares, leaving.Texts(parsed));
+                var rebalancer = new Rebalancer(session.Nodes, request with { Balance = even });
+                var plan = await MoveSession.PlanAsync(rebalancer, output, cancellationToken);
+                output.Show(parsed.GetValue(markdown)
+                    ? [PlanMarkdown.Format(plan)]
+                    : PlanText.Lines(plan, details: MoveSession.AllMoves));
+                output.Write(PlanDocument.From(plan));
+                return ExitCodes.Done;
+            }
         });
         return command;
-    }
-
-    private static async Task<int> PlanAsync(
-        ClusterTarget target, ImmutableArray<(string Node, int Weight)> weights, SlotBalance balance,
-        ImmutableArray<string> leaving, bool isMarkdown, CommandOutput output, CancellationToken cancellationToken)
-    {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
-        var findings = new Findings();
-        var request = ShardChoice.Request(session.Cluster, weights, leaving, findings);
-        findings.ThrowIfAny();
-        var rebalancer = new Rebalancer(session.Nodes, request! with { Balance = balance });
-        var result = await MoveSession.PlanAsync(rebalancer, output, cancellationToken);
-        if (isMarkdown)
-        {
-            output.Console.WriteLine(PlanMarkdown.Format(result));
-            return ExitCodes.Done;
-        }
-
-        PlanView.Show(output, result);
-        output.Write(PlanView.Document(result));
-        return ExitCodes.Done;
     }
 }

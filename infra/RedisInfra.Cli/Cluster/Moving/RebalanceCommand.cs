@@ -9,9 +9,9 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// <summary><c>redisinfra cluster rebalance</c>.</summary>
 internal static class RebalanceCommand
 {
-    public static Command Create(IAnsiConsole console, Func<string, string?> variable)
+    public static Command Create(IAnsiConsole console)
     {
-        var target = new TargetOptions(variable);
+        var target = new TargetOptions();
         var weights = new WeightOption();
         var flags = new MoveFlags();
         var command = new Command("rebalance", "Move slots until every master owns its share. Clients are served "
@@ -28,21 +28,15 @@ internal static class RebalanceCommand
             var shares = weights.Read(parsed, findings);
             var settings = flags.Read(parsed, cluster.Timeout, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, settings.IsJson, null,
-                (output, cancellationToken) => RunAsync(cluster, shares, settings, output, cancellationToken),
-                cancellationToken);
+            return CommandRun.RunAsync(console, parsed, timeout: null, RunAsync, cancellationToken);
+
+            async Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken)
+            {
+                await using var session = await ClusterSession.OpenWholeAsync(cluster, output, cancellationToken);
+                var request = ShardChoice.Request(session.Cluster, shares, leaving: []);
+                return await MoveSession.RunAsync(session, request, settings, output, cancellationToken);
+            }
         });
         return command;
-    }
-
-    private static async Task<int> RunAsync(
-        ClusterTarget target, ImmutableArray<(string Node, int Weight)> weights, MoveSettings settings,
-        CommandOutput output, CancellationToken cancellationToken)
-    {
-        await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
-        var findings = new Findings();
-        var request = ShardChoice.Request(session.Cluster, weights, [], findings);
-        findings.ThrowIfAny();
-        return await MoveSession.RunAsync(session, request!, settings, output, cancellationToken);
     }
 }

@@ -2,14 +2,14 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
-/// <summary>A finding in a <see cref="PlanDocument"/>.</summary>
+/// <summary>A finding in the JSON of a cluster command.</summary>
 /// <param name="Code">RI and four digits.</param>
 /// <param name="Severity">info, warning or error.</param>
 /// <param name="Where">The place.</param>
-/// <param name="What">What is wrong.</param>
-/// <param name="Why">The reason.</param>
-/// <param name="Fix">How to fix it.</param>
-public sealed record FindingItem(string Code, string Severity, string Where, string What, string Why, string Fix)
+/// <param name="Text">What is wrong.</param>
+/// <param name="Cause">The reason.</param>
+/// <param name="Remedy">How to fix it.</param>
+public sealed record FindingItem(string Code, string Severity, string Where, string Text, string Cause, string Remedy)
 {
     /// <summary>Converts a finding.</summary>
     public static FindingItem From(Diagnostic finding) => new(
