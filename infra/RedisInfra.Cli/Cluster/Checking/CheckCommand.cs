@@ -56,20 +56,15 @@ internal static class CheckCommand
         var notes = BalanceCheck.Notes(cluster);
         var fingerprint = ClusterFingerprint.Compute(cluster.Observed);
         if (!output.IsJson)
-        {
             Show(output.Console, status);
-            foreach (var note in notes)
-                output.Report($"  note: {note}");
-
-            output.Report($"fingerprint {fingerprint}");
-        }
+        output.Show([.. notes.Select(note => $"  note: {note}"), $"fingerprint {fingerprint}"]);
 
         output.Write(new
         {
             status.Name,
             status.Ok,
             status.SlotsAssigned,
-            status.Members,
+            Members = status.Members.Select(row => row.ToDictionary(cell => cell.Key, cell => cell.Value)),
             status.Findings,
             Notes = notes,
             Fingerprint = fingerprint,
@@ -79,23 +74,12 @@ internal static class CheckCommand
 
     private static void Show(IAnsiConsole console, ClusterStatus cluster)
     {
-        var members = cluster.Members
-            .OrderBy(member => member.Shard)
-            .ThenBy(member => member.Role, StringComparer.Ordinal)
-            .ThenBy(member => member.Node, StringComparer.Ordinal);
         var health = StatusCell.Colored(cluster.Ok ? "ok" : "not ok");
         var title = $"{Markup.Escape(cluster.Name)}: {health}, {cluster.SlotsAssigned} of 16384 slots";
-        console.Write(StatusCell.ToTable(title, [.. members.Select(Row)]));
+        console.Write(StatusCell.ToTable(title, cluster.Members));
         foreach (var finding in Excerpt.Lines(cluster.Findings))
             console.WriteLine($"  {finding}");
         if (cluster.Findings.Length > Excerpt.MaxRows)
             console.WriteLine("  redisinfra cluster check --json lists all findings");
     }
-
-    private static StatusCell[] Row(MemberStatus member) =>
-    [
-        Word("node", member.Node), Word("role", member.Role), Number("shard", member.Shard),
-        Number("slots", member.Slots), Number("keys", member.Keys), Bytes("memory", member.MemoryBytes),
-        Bytes("lag", member.LagBytes), Word("link", member.Link), State(member.State),
-    ];
 }

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using RedisInfra.Cli.Status;
 
 namespace RedisInfra.Cli.Cluster.Checking;
 
 /// <summary>The status of a cluster.</summary>
 internal sealed record ClusterStatus(
-    string Name, bool Ok, int SlotsAssigned, ImmutableArray<MemberStatus> Members, ImmutableArray<string> Findings);
+    string Name, bool Ok, int SlotsAssigned, ImmutableArray<StatusCell[]> Members, ImmutableArray<string> Findings);

@@ -6,6 +6,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using static RedisInfra.Cli.Status.StatusCell;
 
 namespace RedisInfra.Cli.Cluster.Checking;
 
@@ -16,14 +17,9 @@ internal static class ClusterStatusReader
     public static async Task<ClusterStatus> DescribeAsync(
         string name, ClusterConnections connections, ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var infos = new Dictionary<string, InfoText>();
         var answers = await Task.WhenAll(
             observed.Live.Select(view => QueryInfoAsync(connections, view.Member, cancellationToken)));
-        foreach (var (member, info) in answers)
-        {
-            if (info is not null)
-                infos[member] = info;
-        }
+        var infos = answers.Where(answer => answer.Info is not null).DistinctBy(answer => answer.Name).ToDictionary();
 
         IReadOnlyList<HealthFinding> findings =
         [
@@ -53,28 +49,26 @@ internal static class ClusterStatusReader
         }
     }
 
-    private static MemberStatus Describe(
-        NodeView view, ObservedCluster observed, Dictionary<string, InfoText> infos,
+    private static StatusCell[] Describe(
+        NodeView view, ObservedCluster observed, Dictionary<string, InfoText?> infos,
         IReadOnlyList<HealthFinding> findings)
     {
-        var member = view.Member;
-        if (view is NodeView.Unreachable unreachable)
-        {
-            // Null, because 0 would mean that the member has no keys.
-            return new MemberStatus(
-                member.Name, "", member.Shard, null, null, null, null, "", ClusterHealth.Describe(unreachable.Reason));
-        }
-
-        var live = (NodeView.Live)view;
-        var error = findings.FirstOrDefault(
-            finding => finding.Member == member.Name && finding.Severity == Severity.Error);
-        var info = infos.GetValueOrDefault(member.Name);
-        var master = live.Self.Master is { } id ? observed.ById(id) : null;
-        return new MemberStatus(
-            member.Name, live.Self.IsMaster ? "master" : "replica", member.Shard, live.Self.Slots.Count,
-            info?.KeyCount ?? live.KeyCount, info?.Number("used_memory"),
-            Lag(info, master is null ? null : infos.GetValueOrDefault(master.Member.Name)),
-            StatusCell.LinkOf(live.Self.IsMaster, live.IsMasterLinkUp), error?.What ?? "ok");
+        var name = view.Member.Name;
+        var live = view as NodeView.Live;
+        var info = infos.GetValueOrDefault(name);
+        var master = live?.Self.Master is { } id ? observed.ById(id) : null;
+        var error = findings.FirstOrDefault(finding => finding.Member == name && finding.Severity == Severity.Error);
+        var problem = view is NodeView.Unreachable lost ? ClusterHealth.Describe(lost.Reason) : error?.What;
+        var role = live is { Self.IsMaster: true } ? "master" : "replica";
+        // The numbers of an unreachable member are null, because 0 would mean that it has no keys.
+        return
+        [
+            Word("node", name), Word("role", live is null ? "" : role), Number("shard", view.Member.Shard),
+            Number("slots", live?.Self.Slots.Count), Number("keys", info?.KeyCount ?? live?.KeyCount),
+            Bytes("memory", info?.Number("used_memory")),
+            Bytes("lag", Lag(info, master is null ? null : infos.GetValueOrDefault(master.Member.Name))),
+            Word("link", live is null ? "" : LinkOf(live.Self.IsMaster, live.IsMasterLinkUp)), State(problem ?? "ok"),
+        ];
     }
 
     private static long? Lag(InfoText? replica, InfoText? master) =>
