@@ -7,7 +7,9 @@ namespace RedisInfra.Cli.Common;
 /// <summary>Runs a program's command line: signals stop it, exceptions become a message and an exit code.</summary>
 internal static class Invocation
 {
-    public static async Task<int> RunAsync(Func<IAnsiConsole, RootCommand> create, string[] args)
+    /// <param name="isExpected">Tells further exceptions that are failures of other systems, and no bugs.</param>
+    public static async Task<int> RunAsync(
+        Func<IAnsiConsole, RootCommand> create, string[] args, Func<Exception, bool>? isExpected = null)
     {
         try
         {
@@ -39,7 +41,8 @@ internal static class Invocation
             Terminal.Report("error: cancelled");
             return ExitCodes.Failed;
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        catch (Exception failed)
+            when (failed is IOException or UnauthorizedAccessException || isExpected?.Invoke(failed) is true)
         {
             Terminal.Report(ErrorText.Format(failed.Message));
             return ExitCodes.Failed;

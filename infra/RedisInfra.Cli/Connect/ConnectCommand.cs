@@ -51,23 +51,16 @@ internal sealed class ConnectCommand(IAnsiConsole console)
 
         var words = parsed.GetValue(_command) ?? [];
         var (name, location) = await FindAsync(parsed, parsed.GetRequiredValue(_name), cancellationToken);
-        try
-        {
-            await using var client = await location.ConnectAsync(cancellationToken);
-            var target = new Target(name, parsed.GetValue(_pod), parsed.GetValue(_user), parsed.GetValue(_pool));
-            var pods = await DeploymentPods.FindAsync(client, location.Namespace, target, cancellationToken);
-            await using var session = await Session.StartAsync(pods, cancellationToken);
-            await using var output = Console.OpenStandardOutput();
-            var shell = new Shell(session, output, Console.Error, isRaw: Console.IsOutputRedirected);
-            var isDone = words.Length > 0
-                ? await shell.RunAsync([.. words.Select(Encoding.UTF8.GetBytes)], cancellationToken)
-                : await shell.ReadAsync(cancellationToken);
-            return isDone ? ExitCodes.Done : ExitCodes.Failed;
-        }
-        catch (Exception failed) when (failed is KubeException or RedisConnectionException)
-        {
-            throw new IOException(failed.Message, failed);
-        }
+        await using var client = await location.ConnectAsync(cancellationToken);
+        var target = new Target(name, parsed.GetValue(_pod), parsed.GetValue(_user), parsed.GetValue(_pool));
+        var pods = await DeploymentPods.FindAsync(client, location.Namespace, target, cancellationToken);
+        await using var session = await Session.StartAsync(pods, cancellationToken);
+        await using var output = Console.OpenStandardOutput();
+        var shell = new Shell(session, output, Console.Error, isRaw: Console.IsOutputRedirected);
+        var isDone = words.Length > 0
+            ? await shell.RunAsync([.. words.Select(Encoding.UTF8.GetBytes)], cancellationToken)
+            : await shell.ReadAsync(cancellationToken);
+        return isDone ? ExitCodes.Done : ExitCodes.Failed;
     }
 
     private IEnumerable<Diagnostic> Check(ParseResult parsed)

@@ -77,10 +77,6 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
                 [.. replacers], node, approval, parsed.GetValue(_acceptDataLoss) ?? [], cancellationToken);
             return isDone ? ExitCodes.Done : ExitCodes.Failed;
         }
-        catch (KubeException failed)
-        {
-            throw new IOException(failed.Message, failed);
-        }
         finally
         {
             foreach (var deployment in deployments)

@@ -32,19 +32,12 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
         if (FinishReadiness.Check(deployment.Name, stored?.Stage, findings) is [_, ..] refusals)
             throw new DiagnosticException(refusals);
 
-        try
-        {
-            var record = stored!;
-            var usage = await StackUsage.ReadAsync(stack, deployment, takeover, record, client, cancellationToken);
-            var plan = await _old.PlanAsync(deployment.Name, record, usage, cancellationToken);
-            if (plan.Refusals.Count > 0)
-                throw new DiagnosticException(plan.Refusals);
-            return new(record, usage, plan);
-        }
-        catch (KubeException failure)
-        {
-            throw new IOException(failure.Message, failure);
-        }
+        var record = stored!;
+        var usage = await StackUsage.ReadAsync(stack, deployment, takeover, record, client, cancellationToken);
+        var plan = await _old.PlanAsync(deployment.Name, record, usage, cancellationToken);
+        if (plan.Refusals.Count > 0)
+            throw new DiagnosticException(plan.Refusals);
+        return new(record, usage, plan);
     }
 
     public async Task ExecuteAsync(FinishWork work, Action<string> report, CancellationToken cancellationToken)

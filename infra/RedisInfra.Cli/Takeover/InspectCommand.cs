@@ -56,33 +56,26 @@ internal sealed class InspectCommand(IAnsiConsole console)
         var (request, access, project) = Read(parsed);
         var location = new PodLocation(request.Namespace, parsed.GetValue(_context), null);
         await using var client = request.Namespace == "" ? null : await location.ConnectAsync(cancellationToken);
-        try
+        if (client is not null)
         {
-            if (client is not null)
-            {
-                var directory = await client.DirectoryAsync(request.Namespace, cancellationToken);
-                access = access with { Directory = directory, Pods = new PodConnector(client, request.Namespace) };
-            }
-
-            var proposal = await ProposeAsync(request, access, client, cancellationToken);
-            var name = parsed.GetValue(_name) ?? "store";
-            if (access.Directory.NameConflict(name, proposal.Source) is { } conflict)
-            {
-                throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                    "--name", $"The new deployment can't be called {name}: {conflict}.",
-                    cause: "Clients could reach the wrong installation.", remedy: "Choose another name with --name."));
-            }
-
-            var origin = client is null
-                ? SourceOrigin.None
-                : await SourceOrigin.ReadAsync(client, access.Directory, proposal.Source, cancellationToken);
-            Write(parsed, name, proposal with { Context = location.Context }, origin, project);
-            return ExitCodes.Done;
+            var directory = await client.DirectoryAsync(request.Namespace, cancellationToken);
+            access = access with { Directory = directory, Pods = new PodConnector(client, request.Namespace) };
         }
-        catch (KubeException failure)
+
+        var proposal = await ProposeAsync(request, access, client, cancellationToken);
+        var name = parsed.GetValue(_name) ?? "store";
+        if (access.Directory.NameConflict(name, proposal.Source) is { } conflict)
         {
-            throw new IOException(failure.Message, failure);
+            throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+                "--name", $"The new deployment can't be called {name}: {conflict}.",
+                cause: "Clients could reach the wrong installation.", remedy: "Choose another name with --name."));
         }
+
+        var origin = client is null
+            ? SourceOrigin.None
+            : await SourceOrigin.ReadAsync(client, access.Directory, proposal.Source, cancellationToken);
+        Write(parsed, name, proposal with { Context = location.Context }, origin, project);
+        return ExitCodes.Done;
     }
 
     /// <summary>Without a project, the steps are comments, so that the output can be redirected into a file.</summary>
