@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using RedisInfra.Cli.Common;
+using RedisInfra.Runner.Lab;
 
 namespace Kubernetes.Tests.Harness;
 

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using RedisInfra.Cli.Common;
+using RedisInfra.Runner.Lab;
 
 namespace Kubernetes.Tests.Placement;
 

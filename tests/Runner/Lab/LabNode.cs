@@ -1,4 +1,6 @@
-namespace RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common;
+
+namespace RedisInfra.Runner.Lab;
 
 /// <summary>What a node of the lab can be cut off from.</summary>
 internal enum NodeLink
