@@ -4,6 +4,29 @@ namespace RedisInfra.Components.Tests.Sentinel;
 
 public sealed class ValidationTests
 {
+    [Theory]
+    [InlineData(2, 2, 2, 0, "Sentinels")]
+    [InlineData(2, 4, 3, 0, "Sentinels")]
+    [InlineData(2, 3, 4, 0, "Quorum")]
+    [InlineData(2, 3, 3, 0, "Quorum")]
+    [InlineData(2, 3, 1, 0, "Quorum")]
+    [InlineData(0, 3, 2, 0, "Replicas")]
+    [InlineData(2, 3, 2, 3, "MinReplicasToWrite")]
+    public void Check_CountsThatCannotWork_Refused(int replicas, int sentinels, int quorum, int toWrite, string wrong)
+    {
+        var args = new RedisSentinelArgs
+        {
+            Replicas = replicas,
+            Sentinels = sentinels,
+            Quorum = quorum,
+            MinReplicasToWrite = toWrite,
+        };
+
+        Assert.Contains(
+            RedisSentinelValidation.Check("cache", args),
+            found => found.Code == "RI2003" && found.ToString().Contains($": {wrong}: "));
+    }
+
     [Fact]
     public void CheckShape_EverythingWrong_SaysAllOfIt() => Snapshots.CheckText(
         "sentinel-impossible-shape",
