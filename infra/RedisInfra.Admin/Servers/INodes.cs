@@ -46,3 +46,22 @@ public interface INodes
     /// </summary>
     ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken);
 }
+
+/// <summary>Options for sending commands.</summary>
+/// <param name="Timeout">The timeout from sending to the last reply; null for the default of
+/// <see cref="ClusterAccess"/>.</param>
+/// <param name="UsesSecondConnection">Whether to use a second connection, so that the commands don't wait for
+/// outstanding
+/// replies.</param>
+/// <param name="Connection">The <see cref="NamedConnection.Number"/> of the only connection that may be used; null for
+/// any.</param>
+public readonly record struct SendOptions(
+    TimeSpan? Timeout = null, bool UsesSecondConnection = false, long? Connection = null);
+
+/// <summary>A connection to a member, and its name there (<c>CLIENT SETNAME</c>).</summary>
+/// <param name="Number">A unique number: a reopened connection has a new one.</param>
+/// <param name="Name">
+/// The connection's current name. It differs from the requested name if the connection was already named.
+/// </param>
+/// <param name="Refusal">The server's error if it refused the name; otherwise null.</param>
+public readonly record struct NamedConnection(long Number, string Name, string? Refusal = null);

@@ -36,3 +36,10 @@ public enum ZookeeperError
     /// <summary>Changes of the ensemble are disabled.</summary>
     ReconfigDisabled = -123,
 }
+
+/// <summary>A server refused a request.</summary>
+internal sealed class ZookeeperException(string request, ZookeeperError error)
+    : Exception($"ZooKeeper refused {request}: {error}")
+{
+    public ZookeeperError Error { get; } = error;
+}

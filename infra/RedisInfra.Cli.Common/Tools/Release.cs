@@ -5,3 +5,25 @@ namespace RedisInfra.Cli.Common.Tools;
 /// <param name="MirrorVariable">The environment variable that replaces the base URL.</param>
 /// <param name="FileOf">The download that contains a program.</param>
 internal sealed record Release(string Url, string MirrorVariable, Func<string, ReleaseFile> FileOf);
+
+/// <summary>One download of a release.</summary>
+/// <param name="Path">The file, below the base URL.</param>
+/// <param name="ChecksumPath">The file with its SHA-256, below the base URL.</param>
+/// <param name="Entry">The program's path if the file is a .tar.gz or .zip; null if the file is the program.</param>
+internal sealed record ReleaseFile(string Path, string ChecksumPath, string? Entry = null)
+{
+    public string Name => System.IO.Path.GetFileName(Path);
+
+    /// <summary>Finds the file's checksum in the output of sha256sum, or in a string that is only a checksum.</summary>
+    public string? ChecksumIn(string text)
+    {
+        foreach (var line in text.Split('\n'))
+        {
+            var words = line.Split([' ', '\r'], StringSplitOptions.RemoveEmptyEntries);
+            if (words is [{ Length: 64 } checksum, .. var names] && names.All(name => name == Name))
+                return checksum;
+        }
+
+        return null;
+    }
+}

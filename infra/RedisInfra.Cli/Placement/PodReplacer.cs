@@ -110,3 +110,6 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
             .MinBy(pod => pod.IsReady);
     }
 }
+
+/// <summary>The pods of one deployment that leave a lost node, and the state of the nodes at that time.</summary>
+internal sealed record ReplacementPlan(PodReplacer Replacer, NodeCensus Census, IReadOnlyList<ReplacedPod> Pods);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
@@ -325,4 +326,16 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 
     /// <summary>The measured load of a cluster that has no stranded keys, and in which slots have to move.</summary>
     private sealed record Measurement(string Fingerprint, long At, ClusterLoad Load);
+}
+
+/// <summary>The result of a finished move.</summary>
+/// <param name="Observed">The last views of all members.</param>
+/// <param name="Moves">The moves, with the real numbers of keys and bytes.</param>
+/// <param name="Resumed">Number of slots that a stopped move had left open.</param>
+/// <param name="Elapsed">Time from the first to the last observation.</param>
+public sealed record RebalanceOutcome(
+    ObservedCluster Observed, ImmutableArray<SlotMove> Moves, int Resumed, TimeSpan Elapsed)
+{
+    /// <summary>The sums of all moves.</summary>
+    public MoveTotals Totals => MoveTotals.From(Moves);
 }

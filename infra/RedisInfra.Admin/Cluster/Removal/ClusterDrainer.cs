@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
@@ -291,5 +292,44 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         lock (_done)
             _done.Add(step);
         _options.StepDone?.Invoke(step);
+    }
+}
+
+/// <summary>
+/// The result of a finished removal: no remaining member knows the removed members any more, and the removed members
+/// own no slots and hold no keys.
+/// </summary>
+/// <param name="Observed">The last views of all members.</param>
+/// <param name="Done">The finished steps.</param>
+/// <param name="Moves">The moves of slots, with the real numbers of keys and bytes.</param>
+/// <param name="Unreached">Members that don't answer, so that their disks weren't emptied.</param>
+/// <param name="Elapsed">Time from the first to the last observation.</param>
+public sealed record DrainOutcome(
+    ObservedCluster Observed, ImmutableArray<RemovalStep> Done, ImmutableArray<SlotMove> Moves,
+    ImmutableArray<Member> Unreached, TimeSpan Elapsed)
+{
+    /// <summary>The sums of all moves.</summary>
+    public MoveTotals Totals => MoveTotals.From(Moves);
+}
+
+/// <summary>The plan for removing members.</summary>
+/// <param name="Removal">The steps, or why there are none.</param>
+/// <param name="Moves">The moves of slots after the switchovers; balanced if nothing moves.</param>
+/// <param name="Fingerprint">The digest of the masters that own slots:
+/// <see cref="ClusterFingerprint.OfOwners"/>.</param>
+public sealed record DrainPlan(RemovalResult Removal, RebalanceResult Moves, string Fingerprint)
+{
+    /// <summary>Whether a member didn't answer, so that planning again at once is useless.</summary>
+    public bool IsUnreachable { get; init; }
+
+    /// <summary>The reasons for a refusal; empty if there is none.</summary>
+    public ImmutableArray<Diagnostic> Refusals
+    {
+        get
+        {
+            var ofRemoval = Removal is RemovalResult.Refused removal ? removal.Diagnostics : [];
+            var ofMoves = Moves is RebalanceResult.Refused moves ? moves.Diagnostics : [];
+            return [.. ofRemoval.Concat(ofMoves).DistinctBy(finding => finding.ToString())];
+        }
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Health;
@@ -66,3 +67,27 @@ public sealed class ClusterVerifier(
         return await new ClientCheck(desired.Name, connections, tunnel, _options).RunAsync(observed, cancellationToken);
     }
 }
+
+/// <summary>Deadlines of a verification.</summary>
+public sealed record VerificationOptions
+{
+    /// <summary>The time limit until every member agrees and is healthy. 30 s by default.</summary>
+    public TimeSpan HealthTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// The time limit until a client has written and read on every shard. 60 s by default, which allows several
+    /// attempts, although a tunnel that has stalled is only tried again after 10 s.
+    /// </summary>
+    public TimeSpan ClientTimeout { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>The interval of checks. 50 ms by default.</summary>
+    public TimeSpan Poll { get; init; } = TimeSpan.FromMilliseconds(50);
+}
+
+/// <summary>What a successful verification saw.</summary>
+/// <param name="Observed">Every member's own view; they agree.</param>
+/// <param name="Warnings">The health findings that aren't errors.</param>
+/// <param name="ShardsWritten">On how many shards a client wrote and read.</param>
+/// <param name="Elapsed">How long it took.</param>
+public sealed record VerificationReport(
+    ObservedCluster Observed, ImmutableArray<HealthFinding> Warnings, int ShardsWritten, TimeSpan Elapsed);

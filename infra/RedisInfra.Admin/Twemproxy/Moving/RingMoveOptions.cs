@@ -59,3 +59,13 @@ public sealed record RingMoveOptions
     /// <summary>Receives a message for each event: a step, a wait, a retry.</summary>
     public Action<string>? Report { get; init; }
 }
+
+/// <summary>The ways to treat keys that the new ring places at another server.</summary>
+public enum RingMoveMode
+{
+    /// <summary>Move them, with their last acknowledged value and their remaining time to live.</summary>
+    Exact,
+
+    /// <summary>Delete them, so that no later change of the ring brings old values back.</summary>
+    Cache,
+}

@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
 using System.CommandLine;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -48,3 +51,11 @@ internal sealed class TargetOptions(bool clusterExists = true)
             nodes, without, _access.Read(parsed, findings), _timeout.ReadDuration(parsed, findings));
     }
 }
+
+/// <summary>A cluster, and the credentials for it.</summary>
+/// <param name="Nodes">Some or all of its members.</param>
+/// <param name="Without">Members that are down for good.</param>
+/// <param name="Timeout">The limit for the whole command; null for the command's default.</param>
+internal sealed record ClusterTarget(
+    ImmutableArray<ServerAddress> Nodes, ImmutableArray<ServerAddress> Without, ClusterAccess Access,
+    TimeSpan? Timeout);

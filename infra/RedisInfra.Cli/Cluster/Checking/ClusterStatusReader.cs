@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Cluster.Health;
@@ -76,3 +77,7 @@ internal static class ClusterStatusReader
             ? null
             : Math.Max(0, master.Number("master_repl_offset") - replica.Number("slave_repl_offset"));
 }
+
+/// <summary>The status of a cluster.</summary>
+internal sealed record ClusterStatus(
+    string Name, bool Ok, int SlotsAssigned, ImmutableArray<StatusCell[]> Members, ImmutableArray<string> Findings);

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Migration;
 
@@ -52,3 +54,15 @@ public static class OpenSlotPlan
         return verdicts.ToResolution();
     }
 }
+
+/// <summary>The decisions about all open slots.</summary>
+/// <param name="Steps">The safe steps, in order: announce, close, finish.</param>
+/// <param name="Refusals">The slots that can't be decided, and why.</param>
+/// <param name="Waiting">The information that is still missing, or null.</param>
+public sealed record OpenSlotResolution(
+    ImmutableArray<OpenSlotStep> Steps, ImmutableArray<Diagnostic> Refusals, string? Waiting);
+
+/// <summary>A master that holds keys of an open slot but takes no part in its move.</summary>
+/// <param name="Member">The master.</param>
+/// <param name="Owner">The owner of the slot, by the highest config epoch.</param>
+public sealed record OpenSlotBystander(int Slot, Member Member, Member Owner);

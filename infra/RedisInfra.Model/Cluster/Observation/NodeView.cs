@@ -3,6 +3,7 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
@@ -101,3 +102,31 @@ public abstract record NodeView(Member Member)
     /// <param name="Detail">The error, without secrets.</param>
     public sealed record Unreachable(Member Member, UnreachableReason Reason, string Detail) : NodeView(Member);
 }
+
+/// <summary>The reason why a member didn't answer usefully.</summary>
+public enum UnreachableReason
+{
+    /// <summary>No connection, or no answer in time. May be temporary.</summary>
+    Unreachable,
+
+    /// <summary>The member is loading its data. Temporary.</summary>
+    Loading,
+
+    /// <summary>The member refused the password, the user, or a command that the user may not run. Permanent.</summary>
+    AccessDenied,
+
+    /// <summary>The member doesn't run with cluster-enabled yes. Permanent.</summary>
+    NotClustered,
+
+    /// <summary>TLS failed: wrong name or CA, or one side doesn't use TLS. Permanent.</summary>
+    TlsFailed,
+}
+
+/// <summary>An atomic slot migration that a server is carrying out by itself.</summary>
+/// <param name="Id">The server's id for it.</param>
+/// <param name="Slots">The slots that are moved.</param>
+/// <param name="Source">The source node, if the server reports it.</param>
+/// <param name="Destination">The destination node, if the server reports it.</param>
+/// <param name="State">The state as the server reports it.</param>
+public sealed record SlotTask(
+    string Id, SlotSet Slots, NodeId? Source, NodeId? Destination, string State);

@@ -192,3 +192,16 @@ public sealed class SizeSample
         public double Estimate => Bytes + (Unmeasured * stratum.Mean);
     }
 }
+
+/// <summary>How exact the MEMORY USAGE of a key is.</summary>
+public enum SizeAccuracy
+{
+    /// <summary>A string, or a small collection.</summary>
+    Exact,
+
+    /// <summary>A collection of which every element was counted, but without the allocator's rounding.</summary>
+    AllElements,
+
+    /// <summary>A collection of which only the first elements may have been counted.</summary>
+    Extrapolated,
+}

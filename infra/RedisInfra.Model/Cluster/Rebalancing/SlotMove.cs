@@ -10,3 +10,14 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// <param name="Bytes">Memory of these keys, in bytes.</param>
 /// <param name="Reason">The reason, as a clause.</param>
 public sealed record SlotMove(Member From, Member To, SlotSet Slots, long Keys, long Bytes, string Reason);
+
+/// <summary>The sums of several moves.</summary>
+/// <param name="Slots">Number of slots.</param>
+/// <param name="Keys">Number of keys.</param>
+/// <param name="Bytes">Estimated number of bytes.</param>
+public readonly record struct MoveTotals(int Slots, long Keys, long Bytes)
+{
+    /// <summary>Adds up moves.</summary>
+    public static MoveTotals From(IEnumerable<SlotMove> moves) => moves.Aggregate(new MoveTotals(), (sum, move) =>
+        new MoveTotals(sum.Slots + move.Slots.Count, sum.Keys + move.Keys, sum.Bytes + move.Bytes));
+}

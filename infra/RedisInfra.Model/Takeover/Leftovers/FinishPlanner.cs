@@ -206,3 +206,11 @@ public sealed record FinishPlanner(string Name, string Namespace, IReadOnlyList<
         .Select(revision => revision.Secret)
         .Select(secret => new LiveObject("v1", release.Namespace, new(Kinds.Secret, secret.Name), secret.Uid));
 }
+
+/// <summary>What the end of a takeover does with the objects of the old installation.</summary>
+/// <param name="Deleted">The objects to delete, in this order.</param>
+/// <param name="Kept">The objects that stay, each with a clause that says why.</param>
+/// <param name="Refusals">If there are any, nothing may be deleted.</param>
+public sealed record FinishPlan(
+    IReadOnlyList<LiveObject> Deleted, IReadOnlyList<(ObjectName Id, string Reason)> Kept,
+    IReadOnlyList<Diagnostic> Refusals);

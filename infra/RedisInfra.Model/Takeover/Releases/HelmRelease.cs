@@ -30,3 +30,43 @@ public sealed record HelmRelease(string Namespace, string Name, IReadOnlyList<Re
 
     public bool Renders(ObjectName id) => Objects.Any(rendered => rendered.Id == id);
 }
+
+/// <summary>One revision of a Helm release.</summary>
+/// <param name="Status">Helm's word, such as "deployed", "superseded", "failed" or "pending-upgrade".</param>
+public sealed record ReleaseRevision(int Number, string Status, IReadOnlyList<RenderedObject> Objects)
+{
+    public string ChartVersion { get; init; } = "";
+
+    /// <summary>The enabled dependencies of the chart itself. Helm stores no dependencies of subcharts.</summary>
+    public IReadOnlyList<ChartDependency> Dependencies { get; init; } = [];
+
+    /// <summary>The Secret in which Helm stores this revision.</summary>
+    public (string Name, string Uid) Secret { get; init; }
+}
+
+/// <summary>An entry of <c>dependencies</c> in Chart.yaml.</summary>
+/// <param name="Name">Its alias, or else the name of its chart.</param>
+/// <param name="Condition">The paths of the values that enable it, separated by commas; "" for none.</param>
+public sealed record ChartDependency(string Name, string Condition)
+{
+    /// <summary>Helm follows the first of these values that is set.</summary>
+    internal string[] Values =>
+        Condition.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+}
+
+/// <summary>An object in the manifest of a Helm release.</summary>
+/// <param name="Template">
+/// The path in its "# Source:" line, such as "shop/charts/redis/templates/service.yaml"; "" if a post-renderer has
+/// removed that line.
+/// </param>
+public sealed record RenderedObject(string ApiVersion, ObjectName Id, string Template)
+{
+    /// <summary>Null if the manifest leaves the namespace to the release.</summary>
+    public string? Namespace { get; init; }
+
+    /// <summary>The images of a workload's containers. Init containers are left out.</summary>
+    public IReadOnlyList<string> Images { get; init; } = [];
+
+    /// <summary>The path of its chart: "shop", or "shop/charts/redis". A subchart appears under its alias.</summary>
+    internal string Chart => Template.Split("/templates/")[0];
+}

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover.Services;
@@ -24,3 +25,7 @@ public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, 
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";
 }
+
+/// <summary>A Service of an alias, as it was before the switch.</summary>
+/// <param name="Manifest">The object, without the fields that the API server maintains.</param>
+public sealed record OldService(string Namespace, string Name, JsonObject Manifest);

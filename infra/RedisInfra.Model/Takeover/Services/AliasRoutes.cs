@@ -1,3 +1,5 @@
+using RedisInfra.Model.Takeover.Sources;
+
 namespace RedisInfra.Model.Takeover.Services;
 
 /// <summary>The aliases of a deployment, and the Services of the deployment to which they can lead.</summary>
@@ -28,3 +30,11 @@ public sealed record AliasRoutes(
     public static (string Namespace, string Name) ParseAlias(string alias, string @namespace) =>
         alias.Split('/') is [var other, var name] ? (other, name) : (@namespace, alias);
 }
+
+/// <summary>A Service of a deployment that an alias can copy.</summary>
+/// <param name="Service">Its name.</param>
+/// <param name="Selector">Its selector.</param>
+/// <param name="Ports">Its ports. The names of those with TLS end with "-tls".</param>
+/// <param name="PodPort">The name that the port without TLS has in the pods.</param>
+public sealed record AliasRoute(
+    string Service, IReadOnlyDictionary<string, string> Selector, IReadOnlyList<ServicePort> Ports, string PodPort);

@@ -78,3 +78,15 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     private static bool SoundsLikeProxy(string? name) =>
         name is not null && (name.Contains("proxy") || name.Contains("nutcracker"));
 }
+
+/// <summary>What a takeover needs to know of a container in order to stop it.</summary>
+/// <param name="Ports">The declared ports. They have no target.</param>
+/// <param name="MountPaths">The folders at which volumes are mounted. Their files outlive the container.</param>
+public sealed record ContainerInfo(string Image, IReadOnlyList<ServicePort> Ports, IReadOnlyList<string> MountPaths)
+{
+    public bool IsOnVolume(string folder) =>
+        MountPaths.Any(path => $"{folder}/".StartsWith($"{path.TrimEnd('/')}/", StringComparison.Ordinal));
+}
+
+/// <summary>The first owner of a Kubernetes object, such as the StatefulSet of a pod.</summary>
+public sealed record ObjectOwner(string Kind, string Name, string? Uid = null);

@@ -47,3 +47,16 @@ public sealed record ServicePort(string Name, int Number, string Target)
     private bool LeadsTo(IReadOnlyList<string> targets) =>
         targets.Contains(Target.All(char.IsAsciiDigit) ? Target : $"{Number}");
 }
+
+/// <summary>What answers at a port of a Service.</summary>
+public enum PortKind
+{
+    /// <summary>A server with keys, or a proxy of it.</summary>
+    Data,
+
+    /// <summary>A Sentinel.</summary>
+    Sentinel,
+
+    /// <summary>Nothing that clients use: metrics, or the bus of a Redis Cluster.</summary>
+    Other,
+}

@@ -58,3 +58,16 @@ public sealed record PoolSpec(
     private RingServer WithDomain(RingServer shard, string domain) =>
         Members.ContainsKey(shard.Name) ? shard : shard with { Host = $"{shard.Host}.{domain}." };
 }
+
+/// <summary>What happens if a change of a pool would make keys belong to other shards.</summary>
+public enum RingChangePolicy
+{
+    /// <summary>The keys are moved.</summary>
+    Move,
+
+    /// <summary>The keys are given up.</summary>
+    Remap,
+
+    /// <summary>The change is refused.</summary>
+    Refuse,
+}

@@ -37,3 +37,17 @@ public sealed record RingLoad(
     /// <summary>Average number of bytes per key of a server.</summary>
     public double BytesPerKey(int server) => Keys[server] == 0 ? 0 : (double)Bytes[server] / Keys[server];
 }
+
+/// <summary>Keys on one server that a ring places elsewhere.</summary>
+/// <param name="Count">Their number.</param>
+/// <param name="Examples">The names of the first few, formatted for messages.</param>
+public sealed record MisplacedKeySample(long Count, ImmutableArray<string> Examples)
+{
+    /// <summary>The number of keys that a message names.</summary>
+    public const int MaxExamples = 3;
+
+    public static MisplacedKeySample None { get; } = new(0, []);
+
+    /// <summary>One empty sample for each server.</summary>
+    public static ImmutableArray<MisplacedKeySample> NoneAt(int servers) => [.. Enumerable.Repeat(None, servers)];
+}

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
@@ -95,4 +96,45 @@ public sealed record PlanDocument(string Kind)
         KeepRole = [.. plan.KeepRole.Select(member => member.Name)],
         Warnings = [.. plan.Warnings.Select(FindingItem.From)],
     };
+}
+
+/// <summary>A move in a <see cref="PlanDocument"/>.</summary>
+/// <param name="From">The name of the source.</param>
+/// <param name="To">The name of the destination.</param>
+/// <param name="Slots">The slots: <c>0-5460,10923</c>.</param>
+/// <param name="SlotCount">Number of slots.</param>
+/// <param name="Keys">Number of keys in them.</param>
+/// <param name="Bytes">Memory of these keys, in bytes.</param>
+public sealed record MoveItem(
+    string From, string To, string Slots, int SlotCount, long Keys, long Bytes, string Reason)
+{
+    /// <summary>Converts a move.</summary>
+    public static MoveItem Create(SlotMove move) => new(move.From.Name, move.To.Name, move.Slots.ToString(),
+        move.Slots.Count, move.Keys, move.Bytes, move.Reason);
+}
+
+/// <summary>A copy of functions in a <see cref="PlanDocument"/>.</summary>
+/// <param name="From">The name of the member that has them.</param>
+/// <param name="To">The name of the member that gets them.</param>
+public sealed record CopyItem(string From, string To);
+
+/// <summary>Slots that a stopped move left open, in a <see cref="PlanDocument"/>.</summary>
+/// <param name="Slots">The slots: <c>7-9,100</c>.</param>
+/// <param name="SlotCount">Number of slots.</param>
+/// <param name="What">What is done with them, and why.</param>
+public sealed record OpenSlotItem(string Slots, int SlotCount, string What);
+
+/// <summary>A finding in the JSON of a cluster command.</summary>
+/// <param name="Code">RI and four digits.</param>
+/// <param name="Severity">info, warning or error.</param>
+/// <param name="Where">The place.</param>
+/// <param name="Text">What is wrong.</param>
+/// <param name="Cause">The reason.</param>
+/// <param name="Remedy">How to fix it.</param>
+public sealed record FindingItem(string Code, string Severity, string Where, string Text, string Cause, string Remedy)
+{
+    /// <summary>Converts a finding.</summary>
+    public static FindingItem From(Diagnostic finding) => new(
+        finding.Code, finding.Severity.ToString().ToLowerInvariant(),
+        finding.Where, finding.Text, finding.Cause, finding.Remedy);
 }
