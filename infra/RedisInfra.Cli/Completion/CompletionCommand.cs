@@ -1,6 +1,4 @@
 using System.CommandLine;
-using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Engine;
 
 namespace RedisInfra.Cli.Completion;
 

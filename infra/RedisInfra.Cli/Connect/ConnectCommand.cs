@@ -5,10 +5,8 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
-using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Resp;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Connect;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
-using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Redis.Resp;

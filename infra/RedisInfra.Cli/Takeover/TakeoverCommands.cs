@@ -1,5 +1,4 @@
 using System.CommandLine;
-using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Kubernetes.Tests.Clients;
-using RedisInfra.Cli.Common;
 using RedisInfra.Runner.Lab;
 
 namespace Kubernetes.Tests.Placement;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
 /// <summary>The result of a run.</summary>

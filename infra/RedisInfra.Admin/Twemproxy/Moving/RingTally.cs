@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;

@@ -9,7 +9,6 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
-using static RedisInfra.Cli.Status.StatusCell;
 
 namespace RedisInfra.Cli.Cluster.Checking;
 

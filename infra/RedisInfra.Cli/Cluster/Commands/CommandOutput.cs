@@ -3,8 +3,6 @@ using System.Text.Json;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
-using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Commands;

@@ -1,6 +1,5 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Commands;
 

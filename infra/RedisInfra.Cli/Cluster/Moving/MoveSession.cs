@@ -5,7 +5,6 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster.Moving;

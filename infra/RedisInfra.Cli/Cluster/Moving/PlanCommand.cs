@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Cluster.Arguments;
@@ -6,7 +5,6 @@ using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
-using RedisInfra.Model.Cluster.Topology;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Moving;

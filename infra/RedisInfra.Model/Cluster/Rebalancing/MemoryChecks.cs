@@ -1,4 +1,3 @@
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
