@@ -9,7 +9,7 @@ internal static class BackupAlerts
     /// <param name="names">The CronJobs that take its backups.</param>
     /// <param name="args">The declared backups, with the schedules of the CronJobs.</param>
     public static MonitoringSpec Create(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
-        "Redis", what => Labels.Create(component, what), [],
+        [],
         ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
         ns =>
         [

@@ -46,7 +46,7 @@ internal sealed class BackupPod
             scope.Child());
 
         var policies = new NetworkPolicies(scope) { MayConnectAnywhere = _hasStorage && Remote.PvcName is null };
-        policies.Declare($"{role}-policy", Name, Labels, selector: Labels);
+        policies.Declare(Name, selector: Labels);
     }
 
     /// <summary>The name of the ServiceAccount and the NetworkPolicy.</summary>

@@ -49,24 +49,6 @@ internal static partial class BackupRules
         }
     }
 
-    /// <summary>Adds the image and the permissions to a preflight, if backups are declared.</summary>
-    public static void AddNeeds(PreflightBuilder preflight, RedisBackupArgs? args)
-    {
-        if (args is null)
-            return;
-        AddJobNeeds(preflight, "Backups", args, args.To);
-        preflight.Nfs.AddBackups(args.To);
-    }
-
-    /// <summary>Adds what the Jobs of the argument <paramref name="field"/> need.</summary>
-    public static void AddJobNeeds(
-        PreflightBuilder preflight, string field, RedisJobArgs args, RedisBackupTarget target)
-    {
-        preflight.AddImage($"{field}.Image", args.Image);
-        if (target is RedisBackupTarget.Nfs)
-            preflight.AddNfsVolumes();
-    }
-
     private static void CheckSyncDelay(
         string argument, IReadOnlyDictionary<string, string> config, Violations violations)
     {

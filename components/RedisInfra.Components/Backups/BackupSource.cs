@@ -25,7 +25,7 @@ internal sealed record BackupSource(
     public string? Pvcs { get; init; }
 
     /// <summary>The name of the twemproxy pool; null for other topologies.</summary>
-    public string? Pool { get; init; }
+    public string? Pool => Server.PoolName;
 
     /// <summary>The settings that decide which shard of the pool has a key; empty for other topologies.</summary>
     public string Ring { get; init; } = "";

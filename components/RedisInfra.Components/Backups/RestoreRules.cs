@@ -33,16 +33,6 @@ internal static class RestoreRules
         ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", MaxJobNameLength, violations);
     }
 
-    /// <summary>Adds the images and the permissions to a preflight, if a restore is declared.</summary>
-    public static void AddNeeds(PreflightBuilder preflight, string prefix, RedisRestoreArgs? args)
-    {
-        if (args is null)
-            return;
-        BackupRules.AddJobNeeds(preflight, $"{prefix}Restore", args, args.From);
-        if (args.ServerImage is { } image)
-            preflight.AddImage($"{prefix}Restore.ServerImage", image);
-    }
-
     private static void Source(string field, RedisRestoreArgs args, Violations violations)
     {
         var hasFiles = args.Files.Count > 0;

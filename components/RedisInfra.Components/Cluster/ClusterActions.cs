@@ -1,6 +1,10 @@
 using System.Text.Json;
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
@@ -11,23 +15,32 @@ namespace RedisInfra.Components;
 internal static class ClusterActions
 {
     public static Drain DeclareDrain(ClusterScope scope, StableIps ips) => new(
-        scope.ChildName("drain"), Args(scope, Output.Create(DeclaredSpec(scope))),
+        scope.ChildName("drain"), scope.TopologyArgsFor(Output.Create(DeclaredSpec(scope)), scope.Data),
         scope.ProtectedChild([scope.Credentials.Secret, ips]));
 
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {
         var timeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds);
-        var spreadsMasters = scope.Args.Placement.SpreadMasters && scope.Spec.ReplicasPerShard > 0;
+        var spreadsMasters = scope.Args.Placement.SpreadMasters && scope.Args.ReplicasPerShard > 0;
         var spec = Output.Tuple(PlacedSpec(scope, members.Drain), timeoutMs)
             .Apply(values => values.Item1 with { NodeTimeoutMs = values.Item2, SpreadsMasters = spreadsMasters });
-        var args = Args(scope, spec);
+        var args = scope.TopologyArgsFor(spec, scope.Data);
         args.Workloads = ServerSet.Digests(members.Sets);
         var options = scope.Child([members.Headless, members.Rollout, .. dependsOn]);
         return new Topology(scope.ChildName("topology"), args, options);
     }
 
+    /// <summary>A member that has lost its disk asks the listed members for its identity.</summary>
+    public static PodFiles DeclareMemberList(ClusterScope scope, Drain drain)
+    {
+        var members = Output.Tuple(PlacedSpec(scope, drain), scope.Domain).Apply(values => MemberLists.Write(
+            values.Item1.Members.Select(member => new ListedMember(member.Shard, $"{member.Name}.{values.Item2}"))));
+        var spec = new PodFilesSpec(scope.SetName, scope.LabelsOf("set"));
+        return PodFiles.DeclareMutable(scope, "set", spec, new() { [PodLayout.Members] = members });
+    }
+
     /// <summary>The cluster's spec, with each member in the shard that it really belongs to.</summary>
-    public static Output<ClusterSpec> PlacedSpec(ClusterScope scope, Drain drain)
+    private static Output<ClusterSpec> PlacedSpec(ClusterScope scope, Drain drain)
     {
         var declared = DeclaredSpec(scope);
         if (!declared.KeepsShards)
@@ -42,19 +55,12 @@ internal static class ClusterActions
     private static ClusterSpec DeclaredSpec(ClusterScope scope)
     {
         var members = scope.Layout.Members.Select(member => new Member(
-            member.Pod, member.Shard, member.Index, $"{member.Pod}.{scope.Layout.HeadlessName}", ServerDefaults.Port));
-        return new ClusterSpec(scope.Spec.Name, [.. members])
+            member.Pod, member.Shard, member.Index, $"{member.Pod}.{scope.NodesName}", ServerDefaults.Port));
+        return new ClusterSpec(scope.Name, [.. members])
         {
             // The number in a pod's name doesn't show its shard if the number of replicas has changed.
-            KeepsShards = scope.Spec.Workload == RedisWorkload.Single,
+            KeepsShards = scope.Args.Workload == RedisWorkload.Single,
             Balance = scope.Args.Balance == RedisBalance.Bytes ? SlotBalance.Bytes : SlotBalance.Slots,
         };
-    }
-
-    private static TopologyArgs Args(ClusterScope scope, Output<ClusterSpec> spec)
-    {
-        var kubernetes = VolumeBuilder.Access(
-            scope, scope.Data.PvcLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
-        return scope.TopologyArgsFor(spec, kubernetes);
     }
 }

@@ -6,15 +6,14 @@ internal static class ClusterCredentials
     public static PodCredentials Declare(ClusterScope scope, ServerUsers users, ClusterExternal external)
     {
         var args = scope.Args;
-        var layout = scope.Layout;
         var replica = args.Engine == RedisEngine.Valkey ? SystemUser.ValkeyClusterReplica : SystemUser.Replica;
         return PodCredentials.Declare(scope, new CredentialsContent
         {
-            Pods = Labels.Text(Labels.Selector(scope.Name)),
+            Pods = Labels.Text(scope.Selector),
             SystemUsers = [SystemUser.Admin, SystemUser.Provider, replica, .. scope.OptionalUsers],
             UserLines = users.Lines,
             Settings = [(LiveSettings.File, LiveSettings.Render(scope, args))],
-            Tls = ServerTls.Create(scope, args.Tls, [layout.ServiceName, $"*.{layout.HeadlessName}"], external.Hosts),
+            Tls = ServerTls.Create(scope, args.Tls, [scope.Name, $"*.{scope.NodesName}"], external.Hosts),
             ExternalAddresses = external.File,
         });
     }

@@ -37,9 +37,9 @@ internal sealed record ClusterExternal(
     }
 
     /// <summary>The node port of a member without TLS. Its TLS port is one higher.</summary>
-    public static int NodePortOf(RedisClusterSpec spec, int firstPort, ClusterMember member)
+    public static int NodePortOf(RedisClusterArgs args, int firstPort, ClusterMember member)
     {
-        var membersPerShard = spec.Workload == RedisWorkload.Single ? spec.MembersPerShard : MaxMembersPerShard;
+        var membersPerShard = args.Workload == RedisWorkload.Single ? args.MembersPerShard : MaxMembersPerShard;
         var position = (member.Shard * membersPerShard) + member.Index;
         return firstPort + (PortsPerMember * position);
     }
@@ -68,7 +68,7 @@ internal sealed record ClusterExternal(
         var clientPorts = new List<int>();
         foreach (var member in scope.Layout.Members)
         {
-            var port = NodePortOf(scope.Spec, args.FirstNodePort!.Value, member);
+            var port = NodePortOf(scope.Args, args.FirstNodePort!.Value, member);
             Client(scope, args, member, args.WithNodePorts(Ports(scope, port)));
             var inner = DeclareInternalService(scope, member, Ports(scope, port));
             addresses.Add(Output.Tuple(host, inner.Spec).Apply(
@@ -91,7 +91,7 @@ internal sealed record ClusterExternal(
         ClusterScope scope, RedisExternalArgs args, ClusterMember member, IEnumerable<ServicePortArgs> ports)
     {
         var service = ServiceBuilder.Client(
-            args.ServiceWith(scope.Args.Service.IpFamilyPolicy), scope.Meta(member.Pod, "external"),
+            args.ServiceWith(scope.Args.Service.IpFamilyPolicy), scope.Meta(member.Pod, scope.LabelsOf("external")),
             SelectorOf(scope, member), ports);
         return Declare(scope, "external", member, service);
     }
@@ -107,13 +107,13 @@ internal sealed record ClusterExternal(
         var busPorts = ClusterIps.BusPorts.Select(
             port => ServiceBuilder.Port($"bus-{port}", port, RedisClusterDefaults.BusPort));
         var service = ServiceBuilder.Client(
-            args, scope.Meta($"{member.Pod}-inner", "inner"), Labels.WithoutName(SelectorOf(scope, member)),
-            ports.Concat(busPorts));
+            args, scope.Meta($"{member.Pod}-inner", scope.LabelsOf("inner")),
+            Labels.WithoutName(SelectorOf(scope, member)), ports.Concat(busPorts));
         return Declare(scope, "inner", member, service);
     }
 
     private static Dictionary<string, string> SelectorOf(ClusterScope scope, ClusterMember member) =>
-        ServiceBuilder.SelectPod(Labels.Selector(scope.Name), member.Pod);
+        ServiceBuilder.SelectPod(scope.Selector, member.Pod);
 
     private static Service Declare(ClusterScope scope, string role, ClusterMember member, ServiceArgs service)
     {

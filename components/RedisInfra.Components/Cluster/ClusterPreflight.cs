@@ -10,11 +10,7 @@ internal static class ClusterPreflight
     {
         var args = scope.Args;
         var layout = scope.Layout;
-        var preflight = new PreflightBuilder(scope, options);
-        preflight.Needs.ClusterDomain = args.ClusterDomain;
-        preflight.Needs.MonitoringNamespace = args.Monitoring?.Namespace;
-        preflight.AddSelectors(Labels.Selector(scope.Name));
-        preflight.AddImage("Image", args.Image);
+        var preflight = new PreflightBuilder(scope, args.Image, args.Monitoring, options);
         preflight.AddService("Service", args.Service, scope.Name);
         AddExternalNodePorts(preflight, scope);
         preflight.AddStorage("", args.Storage);
@@ -28,14 +24,10 @@ internal static class ClusterPreflight
         preflight.AddPlacement("members", first.Replicas, scope.PlacementOf(first.Shard));
         if (first.Shard is not null)
             preflight.AddMembers(first.Replicas, scope.PlacementOf(first.Shard));
-        preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
+        preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Args.Shards, scope.Args.MembersPerShard));
         preflight.SpreadsMasters = args.Placement.SpreadMasters;
 
-        preflight.AddCertificate(args.Tls, layout.ServiceName, $"{layout.Members[0].Pod}.{layout.HeadlessName}");
-        if (args.Storage is DataStorage.Nfs)
-            preflight.AddNfsVolumes();
-        BackupRules.AddNeeds(preflight, args.Backups);
-        RestoreRules.AddNeeds(preflight, "", args.Restore);
+        preflight.AddCertificate(args.Tls, scope.Name, $"{layout.Members[0].Pod}.{scope.NodesName}");
         preflight.Declare();
     }
 
@@ -47,7 +39,7 @@ internal static class ClusterPreflight
         var ports = ServerPorts.With(scope.Args.Tls);
         foreach (var member in scope.Layout.Members)
         {
-            var plainPort = ClusterExternal.NodePortOf(scope.Spec, firstPort, member);
+            var plainPort = ClusterExternal.NodePortOf(scope.Args, firstPort, member);
             preflight.AddNodePort("External.FirstNodePort", ports.ClientPort(plainPort), member.Pod);
         }
     }

@@ -5,24 +5,17 @@ using RedisInfra.Contract.Backups.Format;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of a Redis Cluster's objects need.</summary>
-internal sealed class ClusterScope(
-    RedisCluster component, RedisClusterArgs args, RedisClusterSpec spec, ComponentTarget target)
-    : RedisScope(component, spec.Name, target)
+internal sealed class ClusterScope(RedisClusterArgs args, ComponentTarget target) : RedisScope(target)
 {
     public override RedisClusterArgs Args => args;
 
-    public RedisClusterSpec Spec { get; } = spec;
-
-    public RedisClusterLayout Layout { get; } = RedisClusterLayout.From(spec);
-
-    /// <summary>The domain of the members' stable names.</summary>
-    public Output<string> Domain => DomainOf(Layout.HeadlessName);
+    public RedisClusterLayout Layout => field ??= RedisClusterLayout.From(Name, Args);
 
     public TakeoverDestination TakeoverDestination =>
-        new(BackupTopology.Cluster, Args, Spec.Shards, Spec.ReplicasPerShard)
+        new(BackupTopology.Cluster, Args, Args.Shards, Args.ReplicasPerShard)
         {
             WriteServiceTypes = [Args.Service.Type, Args.External?.Type ?? RedisServiceType.ClusterIP],
-            WriteRoute = TakeoverSteps.RouteOf(this, Layout.ServiceName, Labels.Selector(Name)),
+            WriteRoute = TakeoverSteps.RouteOf(this, Name, Labels.Selector(Name)),
         };
 
     public BackupSource BackupSource =>
@@ -32,7 +25,7 @@ internal sealed class ClusterScope(
         };
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Spec.Storage, Labels.Create(Spec.Name, Labels.NodeComponent));
+    public ServerVolume Data => new(Args.Storage, Labels.Create(Name, Labels.NodeComponent));
 
     /// <summary>
     /// The placement of members. Members of the same shard are kept apart first, and then all members, which spreads
@@ -40,16 +33,12 @@ internal sealed class ClusterScope(
     /// possible.
     /// </summary>
     public Placement PlacementOf(int? shard) =>
-        new(Args.Pod, Labels.Selector(Spec.Name, shard), Args.Placement)
+        new(Args.Pod, Labels.Selector(Name, shard), Args.Placement)
         {
             NeedsOwnDomain = true,
             Shard = shard,
             RequirableKeys = shard is null ? null : RequirableKeys?.Members,
         };
-
-    /// <summary>The metadata of an object of the cluster.</summary>
-    public ObjectMetaArgs Meta(Input<string> name, string role, int? shard = null) =>
-        Meta(name, Labels.Create(Spec.Name, role, shard));
 
     private IEnumerable<ShardHost> HostsIn(string domain) =>
         Layout.Members.Select(member => new ShardHost($"{Name}-{member.Shard}", $"{member.Pod}.{domain}"));

@@ -1,5 +1,9 @@
 using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Contract.Placement;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
@@ -16,15 +20,14 @@ internal sealed record ClusterWorkloads(IReadOnlyList<ServerSet> Sets, Drain Dra
         var headless = ClusterServices.Headless(scope);
         // The drain's output is the size of each StatefulSet, so no pod is deleted before its member has been removed.
         var drain = ClusterActions.DeclareDrain(scope, ClusterIps.Create(scope));
-        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
+        var account = PodBuilder.Account(scope);
         Resource[] neededByPods = [config.Files, scope.Credentials.Secret, account, .. DeclareExports(scope)];
 
         var sets = scope.Layout.Workloads.Select(workload => Describe(scope, workload, config)).ToList();
-        scope.Inventory.Costs.AddShards(scope.Spec.Shards, scope.Args);
-        var settings = ServerConfig.CheckOf(scope, scope.Args, scope.Spec.Shards);
+        scope.Inventory.Costs.AddShards(scope.Args.Shards, scope.Args);
+        var settings = ServerConfig.CheckOf(scope, scope.Args, scope.Args.Shards);
         var dataCheck = DataCheck.Create("data-check", sets, settings, [drain, .. neededByPods]);
-        var memberList = ClusterMemberList.Create(scope, drain);
-        DeclareBudgets(scope);
+        var memberList = ClusterActions.DeclareMemberList(scope, drain);
 
         Resource[] dependsOn = [dataCheck, headless, memberList, .. neededByPods];
         Resource[] statefulSets = [.. sets.Select(set => set.Declare(drain, dependsOn))];
@@ -36,34 +39,40 @@ internal sealed record ClusterWorkloads(IReadOnlyList<ServerSet> Sets, Drain Dra
     /// <summary>Only replicas move. In a single StatefulSet, the scheduler doesn't know the shards.</summary>
     private static MovedPods? MovesOf(ClusterScope scope)
     {
-        if (scope.Spec.ReplicasPerShard == 0)
+        if (scope.Args.ReplicasPerShard == 0)
             return null;
-        return scope.Spec.Workload == RedisWorkload.Single ? MovedPods.Servers : MovedPods.Shards;
+        return scope.Args.Workload == RedisWorkload.Single ? MovedPods.Servers : MovedPods.Shards;
     }
 
     private static ServerSet Describe(ClusterScope scope, ClusterWorkload workload, VersionedConfig config)
     {
-        var labels = Labels.Create(scope.Name, Labels.NodeComponent, workload.Shard);
+        var args = scope.Args;
+        // The Topology writes this Secret after the pods have started, and only while masters are spread.
+        var zones = new SecretVolumeSourceArgs { SecretName = $"{scope.Name}-{PodLayout.Zones}", Optional = true };
+        var pod = AgentPod.ForRedis(scope, args, ServerKind.Cluster) with
+        {
+            Set = (scope.SetName, scope.Domain),
+            Env =
+            [
+                ContainerBuilder.FromField(PodLayout.NodeName, "spec.nodeName"),
+                ContainerBuilder.FromField(PodLayout.PodZone, $"metadata.labels['{Place.ZoneLabel}']"),
+            ],
+            Folders = [ClusterIps.Folder(scope), (PodLayout.Zones, zones, PodLayout.ZonesFolder)],
+        };
+        var server = ServerContainer.Create(args, pod.Resources, scope.Data);
+        server.Ports.Add(ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort));
+        var spec = pod.Spec(args.GraceSeconds, scope.PlacementOf(workload.Shard), config, server, scope.Data);
+        spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));
+
         var selector = Labels.Selector(scope.Name, workload.Shard);
+        var template = PodBuilder.Template(args, Labels.WithSeed(Labels.ForPods(selector)), config.Annotations(), spec);
         var pods = scope.Layout.PodsOf(workload).Order(StringComparer.Ordinal).ToList();
-        var template = ClusterPod.Template(scope, config, workload.Shard);
-        return new ServerSet(
-            scope, workload.Role, workload.Name, labels, selector, scope.Layout.HeadlessName, pods, template)
+        return new ServerSet(scope, workload.Role, workload.Name, selector, pods, template)
         {
             Volumes = [scope.Data],
-            Persists = !scope.Spec.Persistence.IsNone,
-            HasReplicas = scope.Spec.ReplicasPerShard > 0,
+            Persists = !scope.Args.Persistence.IsNone,
+            HasReplicas = scope.Args.ReplicasPerShard > 0,
         };
-    }
-
-    private static void DeclareBudgets(ClusterScope scope)
-    {
-        foreach (var workload in scope.Layout.Workloads)
-        {
-            Workloads.Budget(
-                scope, $"{workload.Role}-budget", workload.Name, Labels.Create(scope.Name, "budget", workload.Shard),
-                Labels.Selector(scope.Name, workload.Shard));
-        }
     }
 
     /// <summary>Declares the NFS volumes of the members, if they have any.</summary>

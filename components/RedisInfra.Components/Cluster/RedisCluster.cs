@@ -25,10 +25,12 @@ public sealed class RedisCluster : RedisComponent
         : base(Token, name, args, options)
     {
         args = ExistingPassword.Resolve(this, args);
-        var scope = Validate(name, args, options);
+        var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
+        this.Warn(RedisClusterValidation.Warn(name, args));
+        var scope = new ClusterScope(args, target);
 
         ClusterPreflight.Declare(scope, options);
-        var users = ServerUsers.Create(scope, args, scope.Layout.AuthSecretName);
+        var users = ServerUsers.Create(scope, args);
         var external = ClusterExternal.Create(scope);
         scope.Credentials = ClusterCredentials.Declare(scope, users, external);
         ClusterServices.DeclarePolicy(scope);
@@ -67,17 +69,6 @@ public sealed class RedisCluster : RedisComponent
     [Output("externalConnectionString"), Secret]
     public Output<string?> ExternalConnectionString { get; private set; } = null!;
 
-    private ClusterScope Validate(string name, RedisClusterArgs args, ComponentResourceOptions? options)
-    {
-        var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
-        var spec = RedisClusterSpec.From(args.Name ?? name, args);
-        var warnings = RedisClusterValidation.Warn(name, spec);
-        RedisClusterValidation.WarnOfAttacks(args, warnings);
-        ServerRules.WarnOfStorage("", args, warnings);
-        this.Warn(warnings);
-        return new ClusterScope(this, args, spec, target);
-    }
-
     /// <summary>With a restore, the Service comes last, so that no client sees a half-filled cluster.</summary>
     /// <returns>The resource after which clients can use the cluster.</returns>
     private static Resource DeclareTopologyAndService(
@@ -97,10 +88,10 @@ public sealed class RedisCluster : RedisComponent
     private static void DeclareMonitoring(ClusterScope scope, ClusterWorkloads members)
     {
         var monitored = new MonitoredServers(
-            scope.Layout.Members.Length, IsCluster: true, HasReplicas: scope.Spec.ReplicasPerShard > 0,
-            IsPersistent: !scope.Spec.Persistence.IsNone);
+            scope.Layout.Members.Length, IsCluster: true, HasReplicas: scope.Args.ReplicasPerShard > 0,
+            IsPersistent: !scope.Args.Persistence.IsNone);
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
-        var route = RedisExporter.Route(scope, pods, scope.Domain);
+        var route = Exporter.Route(scope, pods, scope.Domain);
         var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, pods);
         MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.Rollout);
     }
@@ -108,7 +99,7 @@ public sealed class RedisCluster : RedisComponent
     private void SetOutputs(ClusterScope scope, ServerUsers users, ClusterExternal external, Resource lastStep)
     {
         var port = scope.Credentials.Port;
-        var bindings = ServiceBinding.Create(users, scope.Layout.ServiceName, port);
+        var bindings = ServiceBinding.Create(users, scope.Name, port);
         Publish(scope, users.Auth, [.. bindings], options: "", lastStep);
 
         Members = scope.Domain.After(lastStep.Urn)

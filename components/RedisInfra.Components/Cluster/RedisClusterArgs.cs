@@ -61,6 +61,8 @@ public sealed class RedisClusterArgs : RedisServerArgs
 
     internal int ShardsAtOnce => MaxUnavailable ?? DefaultShardsAtOnce;
 
+    internal int MembersPerShard => 1 + ReplicasPerShard;
+
     internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
 
     internal override bool CanSpreadMasters => true;

@@ -24,24 +24,23 @@ internal static class RedisClusterValidation
         CheckMaxUnavailable(args, violations);
         ServiceRules.Check("Service", args.Service, violations);
         ServiceRules.External(args.External, violations, first =>
-        {
-            var spec = RedisClusterSpec.From(name, args);
-            return ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.From(spec).Members[^1]) + 1;
-        });
+            ClusterExternal.NodePortOf(args, first, RedisClusterLayout.From(name, args).Members[^1]) + 1);
         return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(string resourceName, RedisClusterSpec spec)
+    public static Violations Warn(string resourceName, RedisClusterArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (spec is { Storage: DataStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
+        if (args is { Storage: DataStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",
                 "The keys of a shard are lost with its only pod.", "Set `ReplicasPerShard` to 1 or more, or use PVCs.");
         }
 
+        WarnOfAttacks(args, violations);
+        ServerRules.WarnOfStorage("", args, violations);
         return violations;
     }
 

@@ -5,18 +5,18 @@ namespace RedisInfra.Components;
 /// <summary>
 /// The metrics, alerts and dashboard panels of a component. Alerts and panels depend on its namespace.
 /// </summary>
-/// <param name="Product">The name of the product, for the title of the dashboard.</param>
-/// <param name="LabelsOf">The labels of the component's objects, by their role.</param>
 /// <param name="Sources">The pods with metrics.</param>
 /// <param name="Alerts">The alerts, by namespace.</param>
 /// <param name="Panels">The panels, by namespace.</param>
 internal sealed record MonitoringSpec(
-    string Product, Func<string, Dictionary<string, string>> LabelsOf, ImmutableArray<MetricsSource> Sources,
+    ImmutableArray<MetricsSource> Sources,
     Func<string, ImmutableArray<AlertRule>> Alerts, Func<string, ImmutableArray<Panel>> Panels)
 {
+    /// <summary>The name of the product, for the title of the dashboard.</summary>
+    public string Product { get; init; } = "Redis";
+
     /// <summary>Redis servers, with the route to their exporter.</summary>
     public static MonitoringSpec Servers(string name, MonitoredServers monitored, ExporterRoute route) => new(
-        "Redis", what => Labels.Create(name, what),
         [MetricsSource.Servers(name) with { Route = route, HasAgentMetrics = true }],
         ns => RedisAlerts.Create(name, ns, monitored).AddRange(MemoryGuardMonitoring.Alerts(name, ns))
             .AddRange(FailoverMonitoring.Alerts(name, ns, monitored)),

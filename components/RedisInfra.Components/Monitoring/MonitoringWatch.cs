@@ -34,7 +34,7 @@ internal static class MonitoringWatch
         new NetworkPolicies(scope).WarnOfClosedMetrics();
         if (scope is RedisScope redisScope)
         {
-            RedisExporter.Declare(redisScope, watched);
+            Exporter.Declare(redisScope, watched);
             if (redisScope.BackupMonitoring is { } backups)
                 watched = watched.And(backups);
             if (redisScope.Args.Tls?.Issuer is not null)
@@ -58,7 +58,7 @@ internal static class MonitoringWatch
         var owner = Output.Tuple(scope.Namespace, NamespaceFor(scope, args.Namespace), args.Labels.ToOutput())
             .Apply(values => new MonitoringOwner(
                 scope.Name, Namespace: values.Item1, ObjectNamespace: values.Item2, Labels: values.Item3,
-                watched.LabelsOf("monitoring")));
+                scope.LabelsOf("monitoring")));
         var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
         var hasAlerts = args.Alerts && !scope.Args.Stopped;
         return Output.Tuple(owner, args.Interval.ToOutput(), targets)
@@ -89,7 +89,7 @@ internal static class MonitoringWatch
         return new(
             scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),
             ServiceBuilder.Headless(
-                scope.Meta(source.ServiceOf(scope.Name), source.Labels), source.Selector, policy: null, [.. ports]),
+                scope.Meta(source.ServiceOf(scope.Name), source.ServiceLabels), source.Selector, policy: null, ports),
             scope.Child(dependsOn));
     }
 
@@ -100,7 +100,7 @@ internal static class MonitoringWatch
             .Apply(namespaces => MonitoringManifests.NameIn(namespaces.Item1, namespaces.Item2, scope.Name))
             .Apply(prefix => $"{prefix}-dashboard");
         var declared = args.DashboardLabels.Apply(known => known.IsEmpty ? known.Add("grafana_dashboard", "1") : known);
-        var labels = InputMap<string>.Merge(declared, Inputs.Map(watched.LabelsOf("dashboard")));
+        var labels = InputMap<string>.Merge(declared, Inputs.Map(scope.LabelsOf("dashboard")));
         // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
         var files = scope.Namespace.Apply(ns => ImmutableDictionary<string, string>.Empty.Add(
             $"{Dashboard.ProductTag(watched)}-{ns}-{scope.Name}.json", Dashboard.Render(scope.Name, ns, watched)));

@@ -24,14 +24,11 @@ internal sealed class NetworkPolicies(ComponentScope scope)
     public bool MayConnectAnywhere { get; init; }
 
     /// <summary>Declares the policy of some pods; nothing if policies are switched off.</summary>
-    /// <param name="role">The role of the policy among the component's children.</param>
     /// <param name="name">The name of the policy.</param>
-    /// <param name="labels">The labels of the policy.</param>
     /// <param name="selector">The selector of the pods.</param>
     /// <param name="accepted">The connections that the pods accept, from the methods below.</param>
     public void Declare(
-        string role, string name, Dictionary<string, string> labels, Dictionary<string, string> selector,
-        params IEnumerable<NetworkPolicyIngressRuleArgs?> accepted)
+        string name, Dictionary<string, string> selector, params IEnumerable<NetworkPolicyIngressRuleArgs?> accepted)
     {
         if (!scope.Args.NetworkPolicy)
             return;
@@ -46,7 +43,8 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         foreach (var rule in accepted.OfType<NetworkPolicyIngressRuleArgs>())
             spec.Ingress.Add(rule);
         _ = new NetworkPolicy(
-            scope.ChildName(role), new NetworkPolicyArgs { Metadata = scope.Meta(name, labels), Spec = spec },
+            scope.ChildNameFor($"{name}-policy"),
+            new NetworkPolicyArgs { Metadata = scope.Meta(name, Labels.ForObject(selector, "policy")), Spec = spec },
             scope.Child());
     }
 

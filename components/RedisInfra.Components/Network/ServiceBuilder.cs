@@ -1,4 +1,5 @@
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Health.Rules;
@@ -44,6 +45,17 @@ internal static class ServiceBuilder
         return new ServiceArgs { Metadata = metadata, Spec = spec };
     }
 
+    /// <summary>
+    /// Declares the headless Service for the servers' DNS names. They resolve before a pod is ready, because servers
+    /// must find one another to become ready.
+    /// </summary>
+    public static Service DeclareNodes(
+        ComponentScope scope, Dictionary<string, string> selector, RedisIpFamilyPolicy? policy,
+        params IEnumerable<ServicePortArgs> ports) => new(
+        scope.ChildName(scope.NodesRole),
+        Headless(scope.Meta(scope.NodesName, scope.LabelsOf(scope.NodesRole)), selector, policy, ports),
+        scope.Child());
+
     /// <summary>Tells Pulumi not to wait until an object is ready.</summary>
     public static ObjectMetaArgs NotAwaited(this ObjectMetaArgs metadata)
     {
@@ -63,17 +75,12 @@ internal static class ServiceBuilder
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
         new(selector, StringComparer.Ordinal) { [PodName] = pod };
 
-    /// <summary>The Service for clients. It leads to the pods that are ready.</summary>
-    public static ServiceArgs Client(
-        RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
-        params IEnumerable<ServicePortArgs> ports) => Client(args, metadata, selector, ports, isAlwaysOpen: false);
-
     /// <summary>
     /// The Service for clients. With <paramref name="isAlwaysOpen"/>, it also leads to pods that aren't ready.
     /// </summary>
     public static ServiceArgs Client(
         RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
-        IEnumerable<ServicePortArgs> ports, bool isAlwaysOpen)
+        IEnumerable<ServicePortArgs> ports, bool isAlwaysOpen = false)
     {
         if (LoadBalancerBuilder.Annotations(args) is { } annotations)
             metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);

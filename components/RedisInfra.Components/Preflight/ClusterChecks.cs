@@ -29,7 +29,7 @@ internal static class ClusterChecks
         }
 
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
-        return new ComponentTarget(component.Accept(rules, args.Namespace), access);
+        return new ComponentTarget(component, component.Accept(rules, args.Namespace), access);
     }
 
     /// <summary>
@@ -41,12 +41,9 @@ internal static class ClusterChecks
         ComponentScope scope, PreflightArgs needs, NfsCheckBuilder nfs, ComponentResourceOptions? options)
     {
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
-        if (!scope.IsNested)
-        {
-            scope.Inventory.IsStopped = scope.Args.Stopped;
-            scope.Inventory.StartTimeout = scope.Args.Pod.StartTimeout;
-            args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
-        }
+        scope.Inventory.IsStopped = scope.Args.Stopped;
+        scope.Inventory.StartTimeout = scope.Args.Pod.StartTimeout;
+        args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
 
         if (scope.AllowDataLoss is { } consent)
             args.AllowDataLoss = consent;

@@ -28,7 +28,7 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input("kubernetes", required: true)]
         public required Input<KubernetesTargetArgs> Kubernetes { get; init; }
 
-        /// <summary>The component's objects. A nested component has none: its parent lists them.</summary>
+        /// <summary>The component's objects.</summary>
         [Input(Model.Health.Declared.Declaration.InputName)]
         public InputJson? Declaration { get; set; }
 

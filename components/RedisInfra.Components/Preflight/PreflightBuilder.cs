@@ -19,7 +19,8 @@ internal sealed class PreflightBuilder
     private readonly List<DeclaredGroup> _groups = [];
 
     /// <summary>Starts with the requirements that all components have.</summary>
-    public PreflightBuilder(ComponentScope scope, ComponentResourceOptions? options)
+    public PreflightBuilder(
+        ComponentScope scope, Input<string> image, MonitoringArgs? monitoring, ComponentResourceOptions? options)
     {
         _scope = scope;
         _options = options;
@@ -28,6 +29,8 @@ internal sealed class PreflightBuilder
         {
             Subject = scope.Subject,
             Service = scope.Name,
+            ClusterDomain = args.ClusterDomain,
+            MonitoringNamespace = monitoring?.Namespace,
             Pods = $"{Labels.Instance}={scope.Name}",
             PodLabels = args.LabelsWith(args.Pod.Labels),
             IsNamespaceDeclared = IsNamespaceDeclared(args.Namespace ?? "", options),
@@ -36,6 +39,8 @@ internal sealed class PreflightBuilder
         Nfs = new NfsCheckBuilder(scope, Needs);
         Require(PublishedRoles.Role);
         AddImage("Agent.Image", args.Agent.Image);
+        AddImage("Image", image);
+        AddSelectors(scope.Selector);
         if (args.CreateNamespace)
         {
             Needs.CreatesNamespace = true;
@@ -54,6 +59,11 @@ internal sealed class PreflightBuilder
     /// <summary>Declares the preflight. All later children of the component wait for it.</summary>
     public void Declare()
     {
+        if (Needs.Nfs is not null)
+            Require(PublishedRoles.Volumes);
+        if (_scope is RedisScope redis)
+            AddJobs(redis.Args);
+
         var tolerance = _scope.Args.Placement.FaultTolerance switch
         {
             RedisFaultTolerance.Zone => FaultTolerance.Zone,
@@ -156,8 +166,30 @@ internal sealed class PreflightBuilder
         Needs.Certificates.Add(need.Apply(certificate => SpecJson.Write(certificate)));
     }
 
-    /// <summary>Adds the permissions for the PersistentVolumes of NFS exports.</summary>
-    public void AddNfsVolumes() => Require(PublishedRoles.Volumes);
+    /// <summary>Adds the images and the NFS exports of backups and restores.</summary>
+    private void AddJobs(RedisComponentArgs args)
+    {
+        if (args.Backups is { } backups)
+        {
+            AddJob("Backups", backups, backups.To);
+            Nfs.AddBackups(backups.To);
+        }
+
+        foreach (var server in args.Servers)
+        {
+            if (server.Restore is { } restore)
+                AddJob($"{server.Prefix}Restore", restore, restore.From);
+        }
+    }
+
+    private void AddJob(string argument, RedisJobArgs job, RedisBackupTarget target)
+    {
+        AddImage($"{argument}.Image", job.Image);
+        if (job is RedisRestoreArgs { ServerImage: { } image })
+            AddImage($"{argument}.ServerImage", image);
+        if (target is RedisBackupTarget.Nfs)
+            Require(PublishedRoles.Volumes);
+    }
 
     private void Require(params IEnumerable<AccessRule> rules)
     {

@@ -51,8 +51,6 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
             FoldersSecret = values.Item2.All(volume => volume.IsEphemeral) ? null : first.Guard.SecretName,
             Persists = first.Persists,
             HasReplicas = first.HasReplicas,
-            // The only nested components are the shards of a pool.
-            IsPool = values.Item1.IsPool || scope.IsNested,
         });
         var args = new Args(spec)
         {

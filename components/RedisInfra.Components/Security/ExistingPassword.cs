@@ -16,6 +16,8 @@ internal static class ExistingPassword
     /// </summary>
     public static T Resolve<T>(ComponentResource component, T args) where T : ComponentArgs
     {
+        // A copy, because some arguments are read later, when the program may have changed its own object.
+        args = Inputs.Copy(args);
         if (args is not { PasswordSecret: { } source, DeclaredPassword: null })
             return args;
 
@@ -31,10 +33,9 @@ internal static class ExistingPassword
             return Refusal.ThrowOnce(DecodeAsync(component, secretId, key, data ?? []));
         });
 
-        var resolved = Inputs.Copy(args);
-        resolved.DeclaredPassword = Output.CreateSecret(password);
-        resolved.PasswordSecret = null;
-        return resolved;
+        args.DeclaredPassword = Output.CreateSecret(password);
+        args.PasswordSecret = null;
+        return args;
     }
 
     private static Task<string> DecodeAsync(

@@ -23,14 +23,14 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="given">The declared password; null to generate one.</param>
-    /// <param name="secretName">The name of the Secret.</param>
     /// <param name="labels">The labels of the Secret.</param>
     /// <param name="role">The role of the children, which is part of their names.</param>
     /// <param name="user">The name of the user; null for the default user.</param>
     public static RedisAuth Create(
-        ComponentScope scope, Input<string>? given, string secretName, Dictionary<string, string> labels,
-        string role = "auth", string? user = null)
+        ComponentScope scope, Input<string>? given, Dictionary<string, string> labels, string role = "auth",
+        string? user = null)
     {
+        var secretName = scope.ObjectName(role);
         var password = Output.CreateSecret(given?.ToOutput() ?? Generated(scope, role));
         var data = new InputMap<string> { [Key] = password };
         if (user is not null)

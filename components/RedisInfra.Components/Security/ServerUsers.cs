@@ -43,19 +43,18 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The component's arguments.</param>
-    /// <param name="secretName">The name of the Secret with the password in the connection string.</param>
-    public static ServerUsers Create(ComponentScope scope, RedisServerArgs args, string secretName)
+    public static ServerUsers Create(ComponentScope scope, RedisServerArgs args)
     {
         var declared = RedisUsers.Create(scope, args.Users, scope.Name, Labels.Create(scope.Name, "users"));
         var labels = Labels.Create(scope.Name, "auth");
         if (!args.DefaultUser)
         {
             var first = args.Users[0].Name;
-            var user = RedisAuth.Create(scope, declared!.Passwords[first], secretName, labels, user: first);
+            var user = RedisAuth.Create(scope, declared!.Passwords[first], labels, user: first);
             return new ServerUsers(user, declared, LinesWithoutDefault(declared));
         }
 
-        var auth = RedisAuth.Create(scope, args.Password, secretName, labels);
+        var auth = RedisAuth.Create(scope, args.Password, labels);
         var rules = args.Takeover is null ? AllRules : TakeoverRules;
         return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared, rules: rules));
     }

@@ -26,13 +26,15 @@ public sealed class RedisSentinel : RedisComponent
         : base(Token, name, args, options)
     {
         args = ExistingPassword.Resolve(this, args);
-        var scope = Validate(name, args, options);
+        var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
+        this.Warn(RedisSentinelValidation.Warn(name, args));
+        var scope = new RedisSentinelScope(args, target);
 
         RedisSentinelPreflight.Declare(scope, options);
         var external = SentinelExternal.Create(scope);
         var users = SentinelUsers.Create(scope, external);
         scope.Credentials = users.Credentials;
-        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
+        var account = PodBuilder.Account(scope);
         SentinelServices.DeclarePolicies(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
 
@@ -50,8 +52,8 @@ public sealed class RedisSentinel : RedisComponent
 
         PublishBindings(scope, users, lastSteps);
         SetOutputs(scope, users.Members.Auth, external);
-        if (scope.Spec.HasProxies)
-            Rollout.DeclareForProxies(scope, Labels.HaProxySelector(scope.Name));
+        if (scope.Args.Proxy is not null)
+            Rollout.DeclareForProxies(scope, scope.ProxySelector);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -97,35 +99,21 @@ public sealed class RedisSentinel : RedisComponent
     [Output("members")]
     public Output<ImmutableArray<string>> Members { get; private set; } = null!;
 
-    private RedisSentinelScope Validate(string name, RedisSentinelArgs args, ComponentResourceOptions? options)
-    {
-        var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
-        var spec = RedisSentinelSpec.From(args.Name ?? name, args);
-        var warnings = RedisSentinelValidation.Warn(name, spec);
-        SentinelSecurity.WarnOfAttacks(args, warnings);
-        // A pool warns once for all of its shards.
-        if (args.Pool is null)
-            ServerRules.WarnOfStorage("", args, warnings);
-        this.Warn(warnings);
-        return new RedisSentinelScope(this, args, spec, target);
-    }
-
     /// <summary>The bindings lead to the proxies. Without proxies, they lead to the Sentinels.</summary>
     private void PublishBindings(RedisSentinelScope scope, SentinelUsers users, Resource[] lastSteps)
     {
-        var layout = scope.Layout;
-        var hasProxies = scope.Spec.HasProxies;
+        var hasProxies = scope.Args.Proxy is not null;
         var sentinels = SentinelAddressesOf(scope).Apply(addresses => string.Join(',', addresses));
         var bindings = hasProxies
-            ? ServiceBinding.Create(users.Members, layout.WriteName, scope.Credentials.Port)
-            : ServiceBinding.Create(users.Members, layout.SentinelName, SentinelPortOf(scope));
+            ? ServiceBinding.Create(users.Members, scope.Name, scope.Credentials.Port)
+            : ServiceBinding.Create(users.Members, scope.SentinelName, SentinelPortOf(scope));
         bindings = bindings.Select(binding => binding with
         {
-            MasterName = hasProxies ? null : layout.MasterName,
+            MasterName = hasProxies ? null : scope.MasterName,
             ExtraKeys =
             [
                 ("sentinels", sentinels),
-                ("masterName", Output.Create(layout.MasterName)),
+                ("masterName", Output.Create(scope.MasterName)),
                 .. users.SentinelBindingKeys(binding.User!),
             ],
             // Applications reach the shard of a twemproxy only through its proxies.
@@ -137,15 +125,14 @@ public sealed class RedisSentinel : RedisComponent
     /// <summary>Sets the outputs that only a Sentinel set has. They wait for the output Namespace.</summary>
     private void SetOutputs(RedisSentinelScope scope, RedisAuth auth, SentinelExternal external)
     {
-        var layout = scope.Layout;
         var credentials = scope.Credentials;
-        MasterName = Namespace.Apply(_ => layout.MasterName);
-        Members = Addresses(scope.Domain, layout.MemberPods, credentials.Port).After(Namespace);
-        ReadEndpoint = scope.Spec.HasProxies
-            ? Namespace.Apply(ns => $"{layout.ReadName}.{ns}.svc:{credentials.Port}")
+        MasterName = Namespace.Apply(_ => scope.MasterName);
+        Members = Addresses(scope.Domain, scope.MemberPods, credentials.Port).After(Namespace);
+        ReadEndpoint = scope.Args.Proxy is not null
+            ? Namespace.Apply(ns => $"{scope.ReadName}.{ns}.svc:{credentials.Port}")
             : Endpoint;
 
-        SentinelEndpoint = Namespace.Apply(ns => $"{layout.SentinelName}.{ns}.svc:{SentinelPortOf(scope)}");
+        SentinelEndpoint = Namespace.Apply(ns => $"{scope.SentinelName}.{ns}.svc:{SentinelPortOf(scope)}");
         SentinelAddresses = SentinelAddressesOf(scope).After(Namespace);
         SentinelConnectionString = credentials.ConnectionString(
             auth, SentinelEndpoint.Apply(endpoint => endpoint + ServiceNameOption(scope)));
@@ -157,13 +144,13 @@ public sealed class RedisSentinel : RedisComponent
     }
 
     /// <summary>The option that makes StackExchange.Redis ask the Sentinels for the master.</summary>
-    private static string ServiceNameOption(RedisSentinelScope scope) => $",serviceName={scope.Layout.MasterName}";
+    private static string ServiceNameOption(RedisSentinelScope scope) => $",serviceName={scope.MasterName}";
 
     private static int SentinelPortOf(RedisSentinelScope scope) =>
         scope.Credentials.Ports.ClientPort(SentinelDefaults.Port);
 
     private static Output<ImmutableArray<string>> SentinelAddressesOf(RedisSentinelScope scope) =>
-        Addresses(scope.SentinelDomain, scope.Layout.SentinelPods, SentinelPortOf(scope));
+        Addresses(scope.SentinelDomain, scope.SentinelPods, SentinelPortOf(scope));
 
     private static Output<ImmutableArray<string>> Addresses(
         Output<string> domain, IEnumerable<string> pods, int port) =>

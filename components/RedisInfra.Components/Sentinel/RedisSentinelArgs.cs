@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -108,4 +109,8 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     internal override int GraceSeconds => SentinelDefaults.GraceSeconds;
 
     private protected override bool IsShardOfPool => Pool is not null;
+
+    internal int Majority => (Sentinels / 2) + 1;
+
+    internal int EffectiveQuorum => Quorum ?? Majority;
 }

@@ -18,57 +18,62 @@ internal static class RedisSentinelPreflight
             return;
         }
 
-        var layout = scope.Layout;
-        var preflight = new PreflightBuilder(scope, options);
-        preflight.Needs.Service = scope.Spec.HasProxies ? layout.WriteName : layout.SentinelName;
-        preflight.Needs.Immutable.Add(ImmutableKeys.MasterName, layout.MasterName);
-        preflight.Needs.ClusterDomain = args.ClusterDomain;
-        preflight.Needs.MonitoringNamespace = args.Monitoring?.Namespace;
+        var preflight = new PreflightBuilder(scope, args.Image, args.Monitoring, options);
+        preflight.Needs.Service = scope.Args.Proxy is not null ? scope.Name : scope.SentinelName;
+        preflight.Needs.Immutable.Add(ImmutableKeys.MasterName, scope.MasterName);
         AddServers(preflight, scope);
         if (args.Proxy is { } proxy)
             AddProxies(preflight, scope, proxy);
         if (args.External is { FirstNodePort: { } firstPort })
         {
             var port = ServerPorts.With(args.Tls).ClientPort(firstPort);
-            preflight.AddNodePort("External.FirstNodePort", port, layout.ExternalName);
+            preflight.AddNodePort("External.FirstNodePort", port, scope.ExternalName);
         }
 
         preflight.AddCertificate(
-            args.Tls, layout.SentinelName, $"{layout.MemberPods[0]}.{layout.NodesName}",
-            $"{layout.SentinelPods[0]}.{layout.SentinelNodesName}");
-        if (args.Storage is DataStorage.Nfs)
-            preflight.AddNfsVolumes();
-        BackupRules.AddNeeds(preflight, args.Backups);
-        RestoreRules.AddNeeds(preflight, "", args.Restore);
+            args.Tls, scope.SentinelName, $"{scope.MemberPods[0]}.{scope.NodesName}",
+            $"{scope.SentinelPods[0]}.{scope.SentinelNodesName}");
         preflight.Declare();
+    }
+
+    /// <summary>Adds the members and the Sentinels of a set, which may be the shard of a pool.</summary>
+    public static void AddWorkloads(PreflightBuilder preflight, string name, RedisSentinelArgs args)
+    {
+        var sentinels = RedisSentinelScope.SentinelWorkload(name);
+        preflight.AddStatefulSet(name, args.Members);
+        preflight.AddStatefulSet(sentinels, args.Sentinels);
+        preflight.AddGroup(new(GroupKind.SentinelSet, name, Shards: 1, args.Members)
+        {
+            SentinelWorkload = sentinels,
+            Sentinels = args.Sentinels,
+            Quorum = args.EffectiveQuorum,
+            MinReplicasToWrite = args.MinReplicasToWrite ?? 0,
+        });
     }
 
     private static void AddServers(PreflightBuilder preflight, RedisSentinelScope scope)
     {
-        var members = Labels.Selector(scope.Name);
-        var sentinels = Labels.SentinelSelector(scope.Name);
-        preflight.AddSelectors(members, sentinels);
-        preflight.AddImage("Image", scope.Args.Image);
-        preflight.AddService("SentinelService", scope.Args.SentinelService, scope.Layout.SentinelName);
-        preflight.AddStorage("", scope.Spec.Storage);
-        preflight.Nfs.AddStorage("", scope.Spec.Storage, scope.Layout.MemberPods, scope.Args.EffectiveResources);
-        preflight.AddGroup(scope.Spec.ToGroup());
-        preflight.AddStatefulSet(scope.Layout.WorkloadName, scope.Spec.Members);
-        preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);
-        preflight.AddPlacement("members", scope.Spec.Members, scope.PlacementOf(members));
-        preflight.AddPlacement("Sentinels", scope.Spec.Sentinels, scope.PlacementOf(sentinels));
-        preflight.AddMembers(scope.Spec.Members, scope.PlacementOf(members));
-        preflight.AddSentinels(scope.Spec.Sentinels, scope.PlacementOf(sentinels));
+        var members = scope.Selector;
+        var sentinels = scope.SentinelSelector;
+        preflight.AddSelectors(sentinels);
+        preflight.AddService("SentinelService", scope.Args.SentinelService, scope.SentinelName);
+        preflight.AddStorage("", scope.Args.Storage);
+        preflight.Nfs.AddStorage("", scope.Args.Storage, scope.MemberPods, scope.Args.EffectiveResources);
+        AddWorkloads(preflight, scope.Name, scope.Args);
+        preflight.AddPlacement("members", scope.Args.Members, scope.PlacementOf(members));
+        preflight.AddPlacement("Sentinels", scope.Args.Sentinels, scope.PlacementOf(sentinels));
+        preflight.AddMembers(scope.Args.Members, scope.PlacementOf(members));
+        preflight.AddSentinels(scope.Args.Sentinels, scope.PlacementOf(sentinels));
     }
 
     private static void AddProxies(PreflightBuilder preflight, RedisSentinelScope scope, RedisSentinelProxyArgs proxy)
     {
-        var proxies = Labels.HaProxySelector(scope.Name);
+        var proxies = scope.ProxySelector;
         preflight.AddSelectors(proxies);
-        preflight.AddGroup(new(GroupKind.Proxies, scope.Layout.ProxyName, Shards: 1, scope.Spec.Proxies));
+        preflight.AddGroup(new(GroupKind.Proxies, scope.ProxyName, Shards: 1, proxy.Replicas));
         preflight.AddImage("Proxy.Image", proxy.Image);
-        preflight.AddService("Proxy.WriteService", proxy.WriteService, scope.Layout.WriteName);
-        preflight.AddService("Proxy.ReadService", proxy.ReadService, scope.Layout.ReadName);
-        preflight.AddPlacement("proxies", scope.Spec.Proxies, scope.PlacementOf(proxies));
+        preflight.AddService("Proxy.WriteService", proxy.WriteService, scope.Name);
+        preflight.AddService("Proxy.ReadService", proxy.ReadService, scope.ReadName);
+        preflight.AddPlacement("proxies", proxy.Replicas, scope.PlacementOf(proxies));
     }
 }

@@ -5,9 +5,7 @@ using RedisInfra.Model.Takeover.Services;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of a Sentinel set's objects need.</summary>
-internal sealed class RedisSentinelScope(
-    RedisSentinel component, RedisSentinelArgs args, RedisSentinelSpec spec, ComponentTarget target)
-    : RedisScope(component, spec.Name, target)
+internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget target) : RedisScope(target)
 {
     public override RedisSentinelArgs Args => args;
 
@@ -15,22 +13,33 @@ internal sealed class RedisSentinelScope(
 
     protected override string DeploymentName => Args.Pool?.Name ?? Name;
 
-    public RedisSentinelSpec Spec { get; } = spec;
+    public string MasterName => Args.MasterName ?? Name;
 
-    public RedisSentinelLayout Layout { get; } = RedisSentinelLayout.From(spec);
+    public string SentinelName => SentinelWorkload(Name);
 
-    /// <summary>The domain of the members' DNS names.</summary>
-    public Output<string> Domain => DomainOf(Layout.NodesName);
+    public string SentinelNodesName => ObjectName("sentinels");
+
+    public string ProxyName => ObjectName("proxy");
+
+    public string ReadName => ObjectName("read");
+
+    public string ExternalName => ObjectName("external");
+
+    public IReadOnlyList<string> MemberPods => Naming.Pods(Name, Args.Members);
+
+    public IReadOnlyList<string> SentinelPods => Naming.Pods(SentinelName, Args.Sentinels);
+
+    public Dictionary<string, string> SentinelSelector => Labels.SentinelSelector(Name);
+
+    public Dictionary<string, string> ProxySelector => Labels.HaProxySelector(Name);
 
     /// <summary>The domain of the Sentinels' DNS names.</summary>
-    public Output<string> SentinelDomain => DomainOf(Layout.SentinelNodesName);
+    public Output<string> SentinelDomain => DomainOf(SentinelNodesName);
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Spec.Storage, Labels.Create(Name, Labels.NodeComponent))
+    public ServerVolume Data => new(Args.Storage, Labels.Create(Name, Labels.NodeComponent))
     {
-        SharedPvc = Spec.Storage is DataStorage.Nfs { ExportPerMember: false }
-            ? $"{Layout.WorkloadName}-data"
-            : null,
+        SharedPvc = Args.Storage is DataStorage.Nfs { ExportPerMember: false } ? $"{Name}-data" : null,
     };
 
     /// <summary>Aliases lead to the proxies or to the Sentinels.</summary>
@@ -43,20 +52,18 @@ internal sealed class RedisSentinelScope(
                 : [],
             SentinelUsers = Args.SentinelUsers,
             SentinelRoute = TakeoverSteps.RouteOf(
-                this, Layout.SentinelName, Labels.SentinelSelector(Name), "sentinel", SentinelDefaults.Port),
-            MasterName = Layout.MasterName,
+                this, SentinelName, Labels.SentinelSelector(Name), "sentinel", SentinelDefaults.Port),
+            MasterName = MasterName,
             SentinelPassword = Args.SentinelPassword,
         };
 
     public BackupSource BackupSource => BackupSource.Create(this, BackupTopology.Sentinel, Args, Domain.Apply(HostsIn));
 
     private AliasRoute ProxyRoute => TakeoverSteps.RouteOf(
-        this, Layout.WriteName, Labels.HaProxySelector(Name), "write", tlsTarget: SentinelDefaults.WriteTlsPort);
+        this, Name, Labels.HaProxySelector(Name), "write", tlsTarget: SentinelDefaults.WriteTlsPort);
 
-    /// <summary>The placement of members, Sentinels or proxies. Each of these groups is spread separately.</summary>
-    public Placement PlacementOf(Dictionary<string, string> selector) =>
-        new(Args.Pod, selector, Args.Placement);
+    public static string SentinelWorkload(string name) => $"{name}-sentinel";
 
     private IEnumerable<ShardHost> HostsIn(string domain) =>
-        Layout.MemberPods.Select(pod => new ShardHost(Name, $"{pod}.{domain}"));
+        MemberPods.Select(pod => new ShardHost(Name, $"{pod}.{domain}"));
 }

@@ -24,7 +24,7 @@ internal static class RedisSentinelValidation
     {
         var name = args.Name ?? resourceName;
         var violations = new Violations(Where(resourceName));
-        ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), violations);
+        ValueRules.ComponentName(name, RedisSentinelScope.SentinelWorkload(name), violations);
         CheckMasterName(args.MasterName, violations);
         CheckCounts(args, violations);
         CheckTimes(args, violations);
@@ -52,26 +52,40 @@ internal static class RedisSentinelValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(string resourceName, RedisSentinelSpec spec)
+    public static Violations Warn(string resourceName, RedisSentinelArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (spec.MinReplicasToWrite == spec.Members - 1 && spec.MinReplicasToWrite > 0)
+        if (args.MinReplicasToWrite == args.Replicas && args.MinReplicasToWrite > 0)
         {
             violations.Add(
                 ArgumentErrors.NoFailureTolerated, "MinReplicasToWrite",
-                $"The master needs all of its replicas ({spec.MinReplicasToWrite}) to accept writes.",
+                $"The master needs all of its replicas ({args.MinReplicasToWrite}) to accept writes.",
                 remedy: "Add a replica, or decrease `MinReplicasToWrite`.");
         }
 
         // With neither a volume nor persistence, the user has plainly declared a cache.
-        if ((spec.Storage is DataStorage.Ephemeral) != spec.Persistence.IsNone)
+        if ((args.Storage is DataStorage.Ephemeral) != args.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, argument: null, "The members keep their data only in their pods.",
                 "All data is lost when all pods are unavailable at once.");
         }
 
+        WarnOfAttacks(args, violations);
+        // A pool warns once for all of its shards.
+        if (args.Pool is null)
+            ServerRules.WarnOfStorage("", args, violations);
         return violations;
+    }
+
+    public static Violations WarnOfAttacks(RedisSentinelArgs args, Violations violations)
+    {
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
+        passwords.Warn(nameof(args.SentinelPassword), args.SentinelPassword, ifEmpty: "see the servers' addresses");
+        passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
+        SecurityWarnings.OfImage("Proxy.Image", args.Proxy?.Image, violations);
+        // The shards of a twemproxy pool have the pool's image, and the pool warns about that image once.
+        return SecurityWarnings.Check(args, violations, checksImage: args.Pool is null);
     }
 
     /// <summary>

@@ -10,26 +10,18 @@ internal static class SentinelActions
 {
     public static TopologyArgs Args(RedisSentinelScope scope)
     {
-        var kubernetes = VolumeBuilder.Access(
-            scope, scope.Data.PvcLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
-        return scope.TopologyArgsFor(Output.Create(Set(scope)), kubernetes);
-    }
-
-    private static DeclaredSet Set(RedisSentinelScope scope)
-    {
-        var spec = scope.Spec;
-        var layout = scope.Layout;
-        var members = Members(layout.MemberPods, layout.NodesName, scope.Credentials.Port);
+        var members = Members(scope.MemberPods, scope.NodesName, scope.Credentials.Port);
         var sentinels = Members(
-            layout.SentinelPods, layout.SentinelNodesName, scope.Credentials.Ports.ClientPort(SentinelDefaults.Port));
-        return new DeclaredSet(layout.MasterName, members, sentinels, spec.Quorum)
+            scope.SentinelPods, scope.SentinelNodesName, scope.Credentials.Ports.ClientPort(SentinelDefaults.Port));
+        var set = new DeclaredSet(scope.MasterName, members, sentinels, scope.Args.EffectiveQuorum)
         {
-            DownAfterMs = (int)spec.DownAfter.TotalMilliseconds,
-            FailoverTimeoutMs = (int)spec.FailoverTimeout.TotalMilliseconds,
+            DownAfterMs = (int)scope.Args.DownAfter.TotalMilliseconds,
+            FailoverTimeoutMs = (int)scope.Args.FailoverTimeout.TotalMilliseconds,
             ParallelSyncs = 1,
-            MinReplicas = spec.MinReplicasToWrite,
+            MinReplicas = scope.Args.MinReplicasToWrite ?? 0,
             MinReplicasMaxLagSeconds = SentinelDefaults.MaxLagSeconds,
         };
+        return scope.TopologyArgsFor(Output.Create(set), scope.Data);
     }
 
     private static ImmutableArray<DeclaredMember> Members(IEnumerable<string> pods, string service, int port) =>

@@ -10,24 +10,13 @@ internal static class SentinelConfigs
     public static IReadOnlyDictionary<string, string> SentinelScripts { get; } =
         PodScripts.Load("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
-    /// <summary>The redis.conf of a member. It doesn't name a master: the agent finds the master.</summary>
-    public static string Member(DataStorage storage, RedisPersistence persistence, ServerConfigValues values)
+    /// <summary>The directives of a member. They don't name a master: the agent finds the master.</summary>
+    public static void AddReplication(RedisConf conf)
     {
-        var conf = new RedisConf();
-        conf.Network();
-
         conf.Section("Replication. Replicas copy without a delay.");
         conf.Line("repl-diskless-sync-delay", "0");
         conf.Section("The lag up to which a replica counts for min-replicas-to-write, which is a live setting.");
         conf.Line("min-replicas-max-lag", SentinelDefaults.MaxLagSeconds);
-
-        conf.Memory(values);
-        conf.Persistence(storage, persistence);
-        conf.Section("The time that a stopping master waits for lagging replicas.");
-        conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);
-        conf.AddModulesAndDirectives(values.RestartDirectives, values.Modules);
-        conf.Gate();
-        return conf.ToString();
     }
 
     /// <summary>The template of sentinel.conf. The agent adds the current master and the passwords.</summary>
@@ -53,42 +42,31 @@ internal static class SentinelConfigs
         return conf.ToString();
     }
 
-    public static VersionedConfig OfMembers(RedisSentinelScope scope)
-    {
-        var spec = scope.Spec;
-        return VersionedConfig.Create(
-            scope, "config", scope.Layout.WorkloadName, Labels.Create(scope.Name, "config"), "redis.conf",
-            ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(
-                values => Member(spec.Storage, spec.Persistence, values.WithDefaultShare)),
-            ServerConfig.Scripts);
-    }
-
     public static VersionedConfig OfSentinels(RedisSentinelScope scope) => VersionedConfig.Create(
-        scope, "sentinel-config", scope.Layout.SentinelName, Labels.ForSentinels(scope.Name), "sentinel.conf",
+        scope, scope.SentinelName, scope.SentinelSelector, "sentinel.conf",
         scope.Namespace.Apply(_ => Sentinel(
-            scope.Layout.MasterName, scope.Spec.Quorum, scope.Spec.DownAfter, scope.Spec.FailoverTimeout)),
+            scope.MasterName, scope.Args.EffectiveQuorum, scope.Args.DownAfter, scope.Args.FailoverTimeout)),
         SentinelScripts);
 
     public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Create(
-        scope, "proxy-config", scope.Layout.ProxyName, Labels.ForHaProxy(scope.Name), "haproxy.cfg",
+        scope, scope.ProxyName, scope.ProxySelector, "haproxy.cfg",
         scope.Domain.Apply(domain => HaProxyConfig.Render(
-            scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),
+            scope.MemberPods, domain, scope.Credentials.Ports, scope.Args.DownAfter)),
         HaProxyConfig.Scripts);
 
     /// <summary>
-    /// Declares the lists of members and Sentinels, for <see cref="MemberListVolume"/>. They wait for the drain,
+    /// Declares the lists of members and Sentinels, for <see cref="AgentPod.Set"/>. They wait for the drain,
     /// because an agent keeps a pod out of the set if the pod isn't listed.
     /// </summary>
     public static PodFiles DeclareMemberLists(RedisSentinelScope scope, Drain drain)
     {
-        var layout = scope.Layout;
         var files = new InputMap<string>
         {
-            [PodLayout.Members] = scope.Domain.Apply(domain => Lines(layout.MemberPods, domain)),
-            [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(layout.SentinelPods, domain)),
+            [PodLayout.Members] = scope.Domain.Apply(domain => Lines(scope.MemberPods, domain)),
+            [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(scope.SentinelPods, domain)),
         };
         return PodFiles.DeclareMutable(
-            scope, "set", new(layout.SetName, Labels.Create(scope.Name, "set")), files, drain);
+            scope, "set", new(scope.SetName, scope.LabelsOf("set")), files, drain);
     }
 
     private static string Lines(IEnumerable<string> pods, string domain) =>

@@ -20,14 +20,14 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
         if (scope.Args.External is not { } args)
             return new SentinelExternal(Output.Create(ImmutableArray<string>.Empty), 0);
 
-        var name = scope.Layout.ExternalName;
+        var name = scope.ExternalName;
         var openPorts = ServerPorts.With(scope.Args.Tls);
         var plainPort = args.FirstNodePort ?? ServerDefaults.Port;
         var ports = openPorts.ServicePorts(
             number: plainPort, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
         var serviceArgs = ServiceBuilder.Client(
             args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
-            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.WithoutName(Labels.HaProxySelector(scope.Name)),
+            scope.Meta(name, Labels.ForPods(scope.ProxySelector)), Labels.WithoutName(scope.ProxySelector),
             args.WithNodePorts(ports));
         var service = new Service(scope.ChildName("external"), serviceArgs, scope.Child());
 

@@ -13,24 +13,22 @@ internal static class SentinelMonitoring
     private static MonitoringSpec Members(RedisSentinelScope scope)
     {
         var monitored = new MonitoredServers(
-            scope.Spec.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Spec.Persistence.IsNone);
-        var route = RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain);
-        var pvcs = MonitoringWatch.DataPvcs(scope.Spec.Storage, scope.Layout.MemberPods);
+            scope.Args.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Args.Persistence.IsNone);
+        var route = Exporter.Route(scope, scope.MemberPods, scope.Domain);
+        var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, scope.MemberPods);
         return MonitoringSpec.Servers(scope.Name, monitored, route).WithVolumes(pvcs);
     }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)
     {
-        var labels = Labels.ForSentinels(scope.Name);
-        labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
-        var source = new MetricsSource("sentinel", labels, Labels.SentinelSelector(scope.Name), MonitoringDefaults.Port)
+        var source = new MetricsSource("sentinel", scope.SentinelSelector, MonitoringDefaults.Port)
         {
-            Route = RedisExporter.Route(scope, scope.Layout.SentinelPods, scope.SentinelDomain, SentinelDefaults.Port),
+            Route = Exporter.Route(scope, scope.SentinelPods, scope.SentinelDomain, SentinelDefaults.Port),
         };
         // A failover needs a quorum that agrees on the failure, and a majority for the election.
-        var needed = Math.Max(scope.Spec.Quorum, RedisSentinelSpec.Majority(scope.Spec.Sentinels));
+        var needed = Math.Max(scope.Args.EffectiveQuorum, scope.Args.Majority);
         return new MonitoringSpec(
-            "Redis", what => Labels.Create(scope.Name, what), [source],
+            [source],
             ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), needed),
             ns => SentinelPanels.Create(source.Series(scope.Name, ns)));
     }

@@ -17,26 +17,14 @@ internal static class SentinelProxies
         if (scope.Args.Proxy is not { } proxy)
             return [];
 
-        var deployment = DeclareDeployment(scope, proxy, dependsOn);
+        var config = SentinelConfigs.OfProxies(scope);
+        var placement = scope.PlacementOf(scope.ProxySelector) with { Surges = true };
+        var pod = PodBuilder.Spec(
+            scope, SentinelDefaults.ProxyGraceSeconds, placement, config, Container(scope, proxy));
+        var deployment = Workloads.Proxies(scope, scope.ProxySelector, proxy.Replicas, config, pod, dependsOn);
         var writeService = SentinelServices.Write(scope, proxy.WriteService, deployment);
         var readService = SentinelServices.Read(scope, proxy.ReadService, deployment);
         return [writeService, readService];
-    }
-
-    private static Resource DeclareDeployment(
-        RedisSentinelScope scope, RedisSentinelProxyArgs proxy, Resource[] dependsOn)
-    {
-        var labels = Labels.ForHaProxy(scope.Name);
-        var selector = Labels.HaProxySelector(scope.Name);
-        Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
-        var config = SentinelConfigs.OfProxies(scope);
-        var placement = scope.PlacementOf(selector) with { Surges = true };
-        var spec = PodBuilder.Spec(
-            scope, SentinelDefaults.ProxyGraceSeconds, placement, config, Container(scope, proxy));
-        return Workloads.Proxies(
-            scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
-            PodBuilder.Template(scope.Args, labels, config.Annotations(), spec),
-            [config.Files, .. dependsOn]);
     }
 
     private static ContainerArgs Container(RedisSentinelScope scope, RedisSentinelProxyArgs proxy) => new()

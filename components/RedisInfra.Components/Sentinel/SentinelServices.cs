@@ -6,22 +6,18 @@ using RedisInfra.Contract.Pods;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Declares the Services, two headless ones for DNS names and three for clients, and the NetworkPolicies.
+/// Declares the Services, one for the Sentinels' DNS names and three for clients, and the NetworkPolicies.
 /// </summary>
 internal static class SentinelServices
 {
-    /// <summary>
-    /// The headless Service of the members. The names resolve before a pod is ready, because members need them to
-    /// become ready.
-    /// </summary>
-    public static Service MemberNames(RedisSentinelScope scope) => Headless(
-        scope, "nodes", scope.Layout.NodesName, Labels.Create(scope.Name, "nodes"), Labels.Selector(scope.Name),
-        scope.Credentials.Ports.ServicePorts());
-
     /// <summary>The headless Service of the Sentinels.</summary>
-    public static Service SentinelNames(RedisSentinelScope scope) => Headless(
-        scope, "sentinel-nodes", scope.Layout.SentinelNodesName, Labels.ForSentinels(scope.Name),
-        Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.ServicePorts("sentinel", SentinelDefaults.Port));
+    public static Service SentinelNames(RedisSentinelScope scope) => new(
+        scope.ChildName("sentinel-nodes"),
+        ServiceBuilder.Headless(
+            scope.Meta(scope.SentinelNodesName, Labels.ForPods(scope.SentinelSelector)), scope.SentinelSelector,
+            scope.Args.SentinelService.IpFamilyPolicy,
+            scope.Credentials.Ports.ServicePorts("sentinel", SentinelDefaults.Port)),
+        scope.Child());
 
     /// <summary>
     /// The Service for clients that support Sentinel. It depends on the Sentinels, because a Service is only ready when
@@ -30,8 +26,8 @@ internal static class SentinelServices
     public static Service Sentinels(RedisSentinelScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("sentinel-service"),
         ServiceBuilder.Client(
-            scope.Args.SentinelService, scope.Meta(scope.Layout.SentinelName, Labels.ForSentinels(scope.Name)),
-            Labels.SentinelSelector(scope.Name),
+            scope.Args.SentinelService, scope.Meta(scope.SentinelName, Labels.ForPods(scope.SentinelSelector)),
+            scope.SentinelSelector,
             scope.Credentials.Ports.ServicePorts("sentinel", SentinelDefaults.Port)),
         scope.ForClients(dependsOn));
 
@@ -39,8 +35,8 @@ internal static class SentinelServices
     public static Service Write(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            args, scope.Meta(scope.Layout.WriteName, Labels.ForHaProxy(scope.Name)),
-            Labels.HaProxySelector(scope.Name),
+            args, scope.Meta(scope.Name, Labels.ForPods(scope.ProxySelector)),
+            scope.ProxySelector,
             scope.Credentials.Ports.ServicePorts(secure: SentinelDefaults.WriteTlsPort)),
         scope.ForClients(dependsOn));
 
@@ -48,8 +44,8 @@ internal static class SentinelServices
     public static Service Read(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("read-service"),
         ServiceBuilder.Client(
-            args, scope.Meta(scope.Layout.ReadName, Labels.ForHaProxy(scope.Name)),
-            Labels.WithoutComponent(Labels.HaProxySelector(scope.Name)),
+            args, scope.Meta(scope.ReadName, Labels.ForPods(scope.ProxySelector)),
+            Labels.WithoutComponent(scope.ProxySelector),
             scope.Credentials.Ports.ServicePorts(
                 plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
         scope.ForClients(dependsOn));
@@ -61,20 +57,19 @@ internal static class SentinelServices
     public static void DeclarePolicies(RedisSentinelScope scope)
     {
         var name = scope.Name;
-        var layout = scope.Layout;
         var members = Labels.Selector(name);
         var sentinels = Labels.SentinelSelector(name);
         var proxies = Labels.HaProxySelector(name);
         var network = new NetworkPolicies(scope);
         network.Declare(
-            "policy", layout.WorkloadName, Labels.Create(name, "policy"), members,
+            scope.Name, members,
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
             NetworkPolicies.Pods([members, sentinels], PodLayout.PeerPort),
             NetworkPolicies.Pods([proxies], PodLayout.ProbePort),
             network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromJobs(),
             network.AgentMetrics());
         network.Declare(
-            "sentinel-policy", layout.SentinelName, Labels.ForSentinels(name), sentinels,
+            scope.SentinelName, sentinels,
             NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),
             scope.Args.Pool is { } pool ? NetworkPolicies.Pods([pool.Proxies], PodLayout.ProbePort) : null,
             network.Clients([scope.Args.SentinelService.Type], SentinelDefaults.Ports),
@@ -82,7 +77,7 @@ internal static class SentinelServices
         if (scope.Args.Proxy is { } proxy)
         {
             network.Declare(
-                "proxy-policy", layout.ProxyName, Labels.ForHaProxy(name), proxies,
+                scope.ProxyName, proxies,
                 network.Clients(
                     [proxy.WriteService.Type, scope.Args.External?.Type ?? RedisServiceType.ClusterIP],
                     ServerDefaults.Port, SentinelDefaults.WriteTlsPort),
@@ -90,11 +85,4 @@ internal static class SentinelServices
                     [proxy.ReadService.Type], SentinelDefaults.ReadPort, SentinelDefaults.ReadTlsPort));
         }
     }
-
-    private static Service Headless(
-        RedisSentinelScope scope, string role, string name, Dictionary<string, string> labels,
-        Dictionary<string, string> selector, IEnumerable<ServicePortArgs> ports) => new(
-        scope.ChildName(role),
-        ServiceBuilder.Headless(scope.Meta(name, labels), selector, scope.Args.SentinelService.IpFamilyPolicy, ports),
-        scope.Child());
 }

@@ -22,17 +22,16 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             return new SentinelUsers(poolUsers, Sentinels: null, pool.Credentials);
         }
 
-        var layout = scope.Layout;
-        var labels = Labels.ForSentinels(scope.Name);
-        var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
+        var labels = Labels.ForPods(scope.SentinelSelector);
+        var members = ServerUsers.Create(scope, args);
         var sentinels = RedisUsers.Create(
-            scope, args.SentinelUsers, layout.SentinelName, labels, ofSentinels: true, members.DeclaredUsers);
+            scope, args.SentinelUsers, scope.SentinelName, labels, ofSentinels: true, members.DeclaredUsers);
 
         var password = members.Auth.Password;
         var previousPassword = args.PreviousPassword;
         if (args.SentinelPassword is { } given)
         {
-            password = RedisAuth.Create(scope, given, layout.SentinelAuthSecretName, labels, "sentinel-auth").Password;
+            password = RedisAuth.Create(scope, given, labels, "sentinel-auth").Password;
             previousPassword = null;
         }
 
@@ -62,14 +61,13 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
     private static PodCredentials DeclareCredentials(
         RedisSentinelScope scope, Output<string> memberLines, Output<string> sentinelLines, SentinelExternal external)
     {
-        var layout = scope.Layout;
         string[] services =
         [
-            layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
-            $"*.{layout.SentinelNodesName}",
+            scope.Name, scope.ReadName, scope.SentinelName, $"*.{scope.NodesName}",
+            $"*.{scope.SentinelNodesName}",
         ];
         var settings = LiveSettings.Render(scope, scope.Args)
-            .Apply(lines => $"{lines}{WriteFence.ReplicasSetting} {scope.Spec.MinReplicasToWrite}\n");
+            .Apply(lines => $"{lines}{WriteFence.ReplicasSetting} {scope.Args.MinReplicasToWrite ?? 0}\n");
         return PodCredentials.Declare(scope, new CredentialsContent
         {
             Pods = Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),

@@ -13,8 +13,7 @@ internal static class SentinelWorkloads
     /// <returns>The topology, after which the set works.</returns>
     public static Topology Declare(RedisSentinelScope scope, Resource account)
     {
-        var layout = scope.Layout;
-        var memberConfig = SentinelConfigs.OfMembers(scope);
+        var memberConfig = ServerConfig.Declare(scope, scope.Args, SentinelConfigs.AddReplication);
         var sentinelConfig = SentinelConfigs.OfSentinels(scope);
         var memberSet = Members(scope, memberConfig);
         var sentinelSet = Sentinels(scope, sentinelConfig);
@@ -25,17 +24,17 @@ internal static class SentinelWorkloads
         var sentinelNames = SentinelServices.SentinelNames(scope);
         Resource[] neededByAll = [account, memberLists, sentinelNames, scope.Credentials.Secret];
         var exports = scope.Data.Exports(
-            scope, Labels.Create(scope.Name, "volume"), layout.WorkloadName, layout.MemberPods);
+            scope, scope.LabelsOf("volume"), scope.Name, scope.MemberPods);
         Resource[] neededByMembers = [memberConfig.Files, .. exports, .. neededByAll];
 
         scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var settings = ServerConfig.CheckOf(scope, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [memberSet], settings, [drain, .. neededByMembers]);
-        var memberNames = SentinelServices.MemberNames(scope);
+        var memberNames = ServiceBuilder.DeclareNodes(
+            scope, scope.Selector, scope.Args.SentinelService.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts());
         var members = memberSet.Declare(drain, [dataCheck, memberNames, .. neededByMembers]);
         // The Sentinels depend on the members, so that a refusal of the data check leaves both unchanged.
         var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. neededByAll]);
-        DeclareBudgets(scope);
 
         var rollout = Rollout.Create(
             scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels], MovedPods.Servers);
@@ -44,47 +43,36 @@ internal static class SentinelWorkloads
         return new Topology(scope.ChildName("topology"), topologyArgs, scope.Child(rollout));
     }
 
-    private static void DeclareBudgets(RedisSentinelScope scope)
-    {
-        var name = scope.Name;
-        var layout = scope.Layout;
-        Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Create(name, "budget"), Labels.Selector(name));
-        Workloads.Budget(
-            scope, "sentinel-budget", layout.SentinelName, Labels.ForSentinels(name), Labels.SentinelSelector(name));
-    }
-
     private static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        var layout = scope.Layout;
-        var labels = Labels.Create(scope.Name, Labels.NodeComponent);
-        var selector = Labels.Selector(scope.Name);
-        var pod = Pod(scope, args.EffectiveResources, ServerKind.Member, scope.Domain) with
+        var selector = scope.Selector;
+        var pod = AgentPod.ForRedis(scope, args, ServerKind.Member) with
         {
-            HasMemoryGuard = ServerConfig.IsGuarded(args),
+            Set = (scope.SetName, scope.Domain),
+            Env = [MasterName(scope)],
         };
+        var server = ServerContainer.Create(args, pod.Resources, scope.Data);
         var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys?.Members };
-        var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, placement, config, args, scope.Data);
+        var spec = pod.Spec(args.GraceSeconds, placement, config, server, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin, SystemUser.Replica));
-        var podLabels = new Dictionary<string, string>(labels);
+        var podLabels = Labels.ForPods(selector);
         if (args.Pool is { } pool)
             podLabels[Labels.Ring] = pool.Ring;
         var template = PodBuilder.Template(args, podLabels, config.Annotations(), spec);
-        return new ServerSet(
-            scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods, template)
+        return new ServerSet(scope, "member", scope.Name, selector, scope.MemberPods, template)
         {
+            BudgetRole = "budget",
             Volumes = [scope.Data],
-            Persists = !scope.Spec.Persistence.IsNone,
-            HasReplicas = scope.Spec.Members > 1,
+            Persists = !scope.Args.Persistence.IsNone,
+            HasReplicas = scope.Args.Members > 1,
         };
     }
 
     private static ServerSet Sentinels(RedisSentinelScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        var layout = scope.Layout;
-        var labels = Labels.ForSentinels(scope.Name);
-        var selector = Labels.SentinelSelector(scope.Name);
+        var selector = scope.SentinelSelector;
         var id = new EnvVarArgs
         {
             Name = PodLayout.SentinelId,
@@ -103,28 +91,21 @@ internal static class SentinelWorkloads
             VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount()),
             SecurityContext = ContainerBuilder.Restricted(),
         };
-        var pod = Pod(scope, args.EffectiveSentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
+        var pod = new AgentPod(scope, args.EffectiveSentinelResources, ServerKind.Sentinel)
+        {
+            Set = (scope.SetName, scope.SentinelDomain),
+            Env = [MasterName(scope), id],
+        };
         var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys?.Sentinels };
         var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, placement, config, sentinel);
         spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
-        return new ServerSet(
-            scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
-            PodBuilder.Template(args, labels, config.Annotations(), spec));
+        var template = PodBuilder.Template(args, Labels.ForPods(selector), config.Annotations(), spec);
+        return new ServerSet(scope, "sentinel", scope.SentinelName, selector, scope.SentinelPods, template)
+        {
+            NodesName = scope.SentinelNodesName,
+        };
     }
 
-    private static AgentPod Pod(
-        RedisSentinelScope scope, ContainerResources resources, ServerKind kind, Output<string> domain,
-        params EnvVarArgs[] env)
-    {
-        var name = new EnvVarArgs
-        {
-            Name = PodLayout.MasterName,
-            Value = scope.Namespace.Apply(_ => scope.Layout.MasterName),
-        };
-        return new AgentPod(scope, resources, kind)
-        {
-            Set = (scope.Layout.SetName, domain),
-            Env = [name, .. env],
-        };
-    }
+    private static EnvVarArgs MasterName(RedisSentinelScope scope) =>
+        new() { Name = PodLayout.MasterName, Value = scope.Namespace.Apply(_ => scope.MasterName) };
 }

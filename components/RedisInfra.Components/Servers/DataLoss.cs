@@ -8,9 +8,8 @@ namespace RedisInfra.Components;
 /// </summary>
 /// <param name="WhenKilled">The time before a crash of the process whose writes can be lost; null if there is no
 /// limit.</param>
-/// <param name="WhenMachineCrashes">The same time for a crash of the machine; null if there is no limit.</param>
-/// <param name="Text">A description of both.</param>
-internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrashes, string Text)
+/// <param name="Text">A description, also of a crash of the machine.</param>
+internal sealed record DataLoss(TimeSpan? WhenKilled, string Text)
 {
     /// <summary>
     /// The time for which Redis postpones a write to the file while the disk is busy with the last sync
@@ -18,32 +17,27 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
     /// </summary>
     private static readonly TimeSpan s_slowDisk = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Linux writes a changed page to disk after 30 s (vm.dirty_expire_centisecs), and checks every 5 s.
-    /// </summary>
-    private static readonly TimeSpan s_writeBack = TimeSpan.FromSeconds(35);
-
     public static DataLoss From(DataStorage storage, RedisPersistence persistence)
     {
         if (persistence.IsNone)
-            return new DataLoss(null, null, "each restart loses all data: nothing is persisted");
+            return new DataLoss(null, "each restart loses all data: nothing is persisted");
         var kept = Kept(persistence, storage is DataStorage.Nfs);
         return storage is DataStorage.Ephemeral
-            ? kept with { WhenMachineCrashes = null, Text = $"deleting the pod loses all data; {kept.Text}" }
+            ? kept with { Text = $"deleting the pod loses all data; {kept.Text}" }
             : kept;
     }
 
     private static DataLoss Kept(RedisPersistence persistence, bool isNfs) => persistence.AppendOnly switch
     {
-        AofSync.Always => new(
-            TimeSpan.Zero, TimeSpan.Zero, "a crash loses no acknowledged write (appendfsync always)"),
+        AofSync.Always => new(TimeSpan.Zero, "a crash loses no acknowledged write (appendfsync always)"),
         AofSync.EverySecond => new(
-            s_slowDisk, isNfs ? s_writeBack : s_slowDisk,
+            s_slowDisk,
             "a crash loses the writes of about 1 s, or of up to 2 s when the disk is slow (appendfsync everysec)"
             + (isNfs ? "; of about 30 s if the machine crashes during a rewrite, when NFS isn't synced"
                 : "")),
+        // Linux writes a changed page to disk after 30 s (vm.dirty_expire_centisecs).
         AofSync.BySystem => new(
-            TimeSpan.Zero, s_writeBack,
+            TimeSpan.Zero,
             "a crash of Redis loses nothing, a crash of the machine the writes of about 30 s (appendfsync no)"),
         _ => OfSnapshots(persistence.RulesOrDefaults),
     };
@@ -60,7 +54,7 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
             text += $"; fewer than {Changes(fewestChanges)} may never be saved";
         }
 
-        return new DataLoss(maxUnsaved, maxUnsaved, text);
+        return new DataLoss(maxUnsaved, text);
     }
 
     private static string Format(RedisSnapshotRule rule) =>

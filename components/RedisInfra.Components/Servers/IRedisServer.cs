@@ -8,7 +8,7 @@ internal interface IRedisServer
     DataStorage Storage { get; }
     RedisPersistence Persistence { get; }
     RedisResourcesArgs Resources { get; }
-    ContainerResources EffectiveResources { get; }
+    ContainerResources EffectiveResources => Resources.OrServerDefaults();
     Input<int>? MaxMemoryPercent { get; }
     bool MemoryGuard { get; }
     RedisMaxMemoryPolicy MaxMemoryPolicy { get; }
@@ -23,4 +23,10 @@ internal interface IRedisServer
 
     /// <inheritdoc cref="ServerConfigValues.IsBehindTwemproxy"/>
     bool IsBehindTwemproxy { get; }
+
+    /// <summary>The name of the twemproxy pool that these arguments declare; null in other topologies.</summary>
+    string? PoolName => null;
+
+    /// <summary>The text before the names of these arguments in messages.</summary>
+    string Prefix => PoolName is null ? "" : RingValidation.Prefix(PoolName);
 }

@@ -100,4 +100,7 @@ public abstract class RedisComponentArgs : ComponentArgs
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Nothing)]
     public bool KeepServices { get; set; }
+
+    /// <summary>The arguments of the servers, which a twemproxy has for each of its pools.</summary>
+    internal abstract IReadOnlyList<IRedisServer> Servers { get; }
 }

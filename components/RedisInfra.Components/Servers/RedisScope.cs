@@ -6,8 +6,7 @@ using RedisInfra.Model.Shared;
 namespace RedisInfra.Components;
 
 /// <summary>The scope of a component with Redis.</summary>
-internal abstract class RedisScope(ComponentResource parent, string name, ComponentTarget target)
-    : ComponentScope(parent, name, target)
+internal abstract class RedisScope(ComponentTarget target) : ComponentScope(target)
 {
     public abstract override RedisComponentArgs Args { get; }
 
@@ -17,9 +16,8 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
 
     public bool HasBackups => Args.Backups is not null;
 
-    /// <summary>The role of each declared restore: see <see cref="RestoreJob.RoleOf"/>.</summary>
-    public virtual IReadOnlyList<string> RestoreRoles =>
-        Args is RedisServerArgs { Restore: not null } ? [RestoreJob.RoleOf(pool: null)] : [];
+    /// <summary>The name of the Secret that lists the members of a cluster or a Sentinel set.</summary>
+    public string SetName => ObjectName("set");
 
     /// <summary>The alerts and panels of the backups; null if no backups are declared.</summary>
     public MonitoringSpec? BackupMonitoring { get; set; }
@@ -68,18 +66,22 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
     /// <summary>Allows connections from backups and restores to the servers. A pool does that for its shards.</summary>
     public NetworkPolicyIngressRuleArgs? FromJobs()
     {
-        var jobs = RestoreRoles.Prepend(BackupLayout.Role).Select(role => Labels.ForJobs(Name, role));
+        var restored = Args.Servers.Where(server => server.Restore is not null);
+        var roles = restored.Select(server => RestoreJob.RoleOf(server.PoolName));
+        var jobs = roles.Prepend(BackupLayout.Role).Select(role => Labels.ForJobs(Name, role));
         return IsNested ? null : NetworkPolicies.Pods(jobs, ServerDefaults.Ports);
     }
 
     /// <summary>The arguments of a drain or a topology that logs in at the servers as the provider's user.</summary>
-    public TopologyArgs TopologyArgsFor<TSpec>(Output<TSpec> spec, KubernetesTargetArgs kubernetes)
+    public TopologyArgs TopologyArgsFor<TSpec>(Output<TSpec> spec, ServerVolume? data)
         where TSpec : ITopologySpec<TSpec>
     {
         var args = TopologyArgs.Create(spec, this);
         args.Username = SystemUser.Provider.Name;
         args.Password = Credentials.PasswordOf(SystemUser.Provider);
-        args.Kubernetes = kubernetes;
+        args.Kubernetes = data is null
+            ? Kubernetes
+            : VolumeBuilder.Access(this, data.PvcLabels, data.Storage, caSecret: Credentials.CaSecret);
         return args;
     }
 }

@@ -94,7 +94,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 
     internal ContainerResources EffectiveResources => Resources.OrServerDefaults();
 
-    ContainerResources IRedisServer.EffectiveResources => EffectiveResources;
+    internal override IReadOnlyList<IRedisServer> Servers => [this];
 
     bool IRedisServer.IsBehindTwemproxy => IsShardOfPool;
 

@@ -53,7 +53,7 @@ internal sealed record ServerConfigValues(
     }
 }
 
-/// <summary>The redis.conf of a server without replication.</summary>
+/// <summary>The redis.conf of a server.</summary>
 internal static class ServerConfig
 {
     /// <summary>
@@ -62,21 +62,37 @@ internal static class ServerConfig
     /// </summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Pods/scripts/cli.sh");
 
-    public static string Render(DataStorage storage, RedisPersistence persistence, ServerConfigValues values)
+    /// <summary>A topology with replicas adds its own directives in <paramref name="addReplication"/>.</summary>
+    public static string Render(
+        DataStorage storage, RedisPersistence persistence, ServerConfigValues values,
+        Action<RedisConf>? addReplication = null)
     {
         var conf = new RedisConf();
         conf.Network();
+        addReplication?.Invoke(conf);
         conf.Memory(values);
         conf.Persistence(storage, persistence);
+        if (addReplication is not null)
+        {
+            conf.Section("The time that a stopping master waits for lagging replicas.");
+            conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);
+        }
+
         conf.AddModulesAndDirectives(values.RestartDirectives, values.Modules);
         conf.Gate();
         return conf.ToString();
     }
 
-    /// <summary>The redis.conf for the arguments of a server.</summary>
-    public static Output<string> Render(Output<string> accepted, IRedisServer server) =>
-        ValuesOf(accepted, server)
-            .Apply(values => Render(server.Storage, server.Persistence, values.WithDefaultShare));
+    /// <summary>Declares the files of the servers' pods.</summary>
+    public static VersionedConfig Declare(
+        RedisScope scope, IRedisServer server, Action<RedisConf>? addReplication = null)
+    {
+        var text = ValuesOf(scope.Namespace, server)
+            .Apply(values => Render(server.Storage, server.Persistence, values.WithDefaultShare, addReplication));
+        var workload = server.PoolName is { } pool ? scope.ObjectName(pool) : scope.Name;
+        var selector = Labels.Selector(scope.Name, pool: server.PoolName);
+        return VersionedConfig.Create(scope, workload, selector, "redis.conf", text, Scripts);
+    }
 
     /// <summary>
     /// The declared settings that the data check compares with the servers' data before they restart.
@@ -93,6 +109,7 @@ internal static class ServerConfig
                 Policy = server.MaxMemoryPolicy.Word(),
                 Databases = (int?)config.AmountOf("databases") ?? ServerLimits.UsualDatabases,
                 Masters = masters,
+                IsPool = server.IsBehindTwemproxy,
                 Modules = [.. server.Modules.Select(module => module.Path)],
                 AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
             };

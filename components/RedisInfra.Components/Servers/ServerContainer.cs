@@ -9,7 +9,7 @@ internal static class ServerContainer
     public const string Name = "redis";
 
     public static ContainerArgs Create(
-        RedisComponentArgs server, ContainerResources resources, VolumeMountArgs data) =>
+        RedisComponentArgs server, ContainerResources resources, ServerVolume data) =>
             new()
             {
                 Name = Name,
@@ -19,7 +19,7 @@ internal static class ServerContainer
                 Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
                 Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },
                 Resources = ContainerBuilder.Resources(resources),
-                VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data),
+                VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount(), data.Mount),
                 SecurityContext = ContainerBuilder.Restricted(),
             };
 }

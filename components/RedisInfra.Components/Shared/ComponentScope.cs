@@ -9,17 +9,18 @@ using StatefulSet = Pulumi.Kubernetes.Apps.V1.StatefulSet;
 namespace RedisInfra.Components;
 
 /// <summary>Where the objects of a component are created.</summary>
+/// <param name="Parent">The component.</param>
 /// <param name="Namespace">
 /// The namespace. It is known only after all inputs are validated, so no object is created from refused inputs.
 /// </param>
 /// <param name="Access">Access to the Kubernetes cluster.</param>
-internal sealed record ComponentTarget(Output<string> Namespace, KubernetesAccessArgs Access);
+internal sealed record ComponentTarget(ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access);
 
 /// <summary>
 /// What all builders of a component's children need. A component has one scope, which collects the children while the
 /// component's constructor declares them.
 /// </summary>
-internal abstract class ComponentScope(ComponentResource parent, string name, ComponentTarget target)
+internal abstract class ComponentScope(ComponentTarget target)
 {
     /// <summary>
     /// The most recent check, on which all children declared from now on depend; null before the first check.
@@ -27,24 +28,24 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     private Resource? _prerequisite;
 
     /// <summary>The name in Kubernetes, which other components of the stack may have, too.</summary>
-    public string Name => name;
+    public string Name => Args.Name ?? Parent.GetResourceName();
 
     /// <summary>The <see cref="Name"/> of <see cref="TopComponent"/>.</summary>
-    protected virtual string DeploymentName => name;
+    protected virtual string DeploymentName => Name;
 
     /// <summary>The component.</summary>
-    public ComponentResource Parent => parent;
+    public ComponentResource Parent => target.Parent;
 
     public abstract ComponentArgs Args { get; }
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
-    public string Subject => $"{parent.GetType().Name} \"{parent.GetResourceName()}\"";
+    public string Subject => $"{Parent.GetType().Name} \"{Parent.GetResourceName()}\"";
 
     /// <summary>The component that the program declares: this component, or the pool that has it as a shard.</summary>
-    public virtual Resource TopComponent => parent;
+    public virtual Resource TopComponent => Parent;
 
     /// <summary>Whether another component contains this component.</summary>
-    public bool IsNested => TopComponent != parent;
+    public bool IsNested => TopComponent != Parent;
 
     /// <inheritdoc cref="ComponentTarget.Namespace"/>
     public Output<string> Namespace => target.Namespace;
@@ -54,6 +55,17 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
 
     /// <summary>The part of a Service's full DNS name after its own name: "prod.svc.cluster.local".</summary>
     public Output<string> NamespaceDomain => Output.Format($"{Namespace}.svc.{Args.ClusterDomain}");
+
+    /// <summary>The role of the headless Service that gives the servers their DNS names.</summary>
+    public virtual string NodesRole => "nodes";
+
+    public string NodesName => ObjectName(NodesRole);
+
+    /// <summary>The domain of the servers' DNS names.</summary>
+    public Output<string> Domain => DomainOf(NodesName);
+
+    /// <summary>The selector of all servers.</summary>
+    public virtual Dictionary<string, string> Selector => Labels.Selector(Name);
 
     /// <summary>The Kubernetes cluster and namespace, as the redisinfra provider takes them.</summary>
     public KubernetesTargetArgs Kubernetes => new()
@@ -136,13 +148,18 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     }
 
     /// <summary>The Pulumi name of a child. A URN has the types of the parents, but not their names.</summary>
-    public string ChildName(string role) => $"{parent.GetResourceName()}-{role}";
+    public string ChildName(string role) => $"{Parent.GetResourceName()}-{role}";
 
     /// <summary>The Pulumi name of a child that is called after an <see cref="ObjectName"/>.</summary>
     public string ChildNameFor(string objectName) => ChildName(objectName[(Name.Length + 1)..]);
 
     /// <summary>The name of an object in Kubernetes.</summary>
     public string ObjectName(string role) => $"{Name}-{role}";
+
+    public Dictionary<string, string> LabelsOf(string role) => Labels.ForObject(Selector, role);
+
+    /// <summary>The placement of servers, Sentinels or proxies. Each of these groups is spread separately.</summary>
+    public Placement PlacementOf(Dictionary<string, string> selector) => new(Args.Pod, selector, Args.Placement);
 
     /// <summary>The metadata of one of the component's objects.</summary>
     public ObjectMetaArgs Meta(Input<string> objectName, IEnumerable<KeyValuePair<string, string>> labels) =>

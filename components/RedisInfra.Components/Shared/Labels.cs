@@ -46,13 +46,21 @@ internal static class Labels
 
     /// <summary>The labels of one object of <paramref name="instance"/>.</summary>
     internal static Dictionary<string, string> Create(
-        string instance, string component, int? shard = null, string? pool = null)
-    {
-        var labels = Selector(instance, shard, pool);
-        labels[Component] = component;
-        labels[ManagedBy] = "redisinfra";
-        return labels;
-    }
+        string instance, string component, int? shard = null, string? pool = null) =>
+        WithComponent(Selector(instance, shard, pool), component);
+
+    /// <summary>The labels of the pods with this selector, and of their workload.</summary>
+    internal static Dictionary<string, string> ForPods(IEnumerable<KeyValuePair<string, string>> selector) =>
+        new(selector, StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+
+    /// <summary>
+    /// The labels of another object of these pods. Only the objects of servers have their role as their component.
+    /// </summary>
+    internal static Dictionary<string, string> ForObject(Dictionary<string, string> selector, string role) =>
+        selector[Component] is NodeComponent or ZookeeperComponent ? WithComponent(selector, role) : ForPods(selector);
+
+    internal static Dictionary<string, string> WithComponent(Dictionary<string, string> selector, string component) =>
+        new(ForPods(selector), StringComparer.Ordinal) { [Component] = component };
 
     /// <summary>
     /// The selector of the pods of <paramref name="instance"/>, or of one of its shards. It must never change, because
@@ -60,12 +68,7 @@ internal static class Labels
     /// </summary>
     internal static Dictionary<string, string> Selector(string instance, int? shard = null, string? pool = null)
     {
-        var labels = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            [Name] = "redis",
-            [Instance] = instance,
-            [Component] = NodeComponent,
-        };
+        var labels = Select("redis", instance, NodeComponent);
         if (shard is { } number)
             labels[Shard] = number.ToString(CultureInfo.InvariantCulture);
         if (pool is not null)
@@ -78,7 +81,7 @@ internal static class Labels
     /// rule matches the Service's own selector, and our rule is <see cref="OwnSelector"/>.
     /// </summary>
     internal static Dictionary<string, string> ForService(IEnumerable<KeyValuePair<string, string>> selector) =>
-        new(selector, StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+        ForPods(selector);
 
     /// <summary>
     /// A selector for a second Service of the same pods. Policies such as the Deployment Safeguards of AKS refuse two
@@ -95,117 +98,51 @@ internal static class Labels
     internal static Dictionary<string, string> WithSeed(Dictionary<string, string> labels) =>
         new(labels, StringComparer.Ordinal) { [Seed] = "true" };
 
-    /// <summary>The labels of an object of the twemproxy pods of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> ForTwemproxy(string instance)
-    {
-        var labels = ProxySelector(instance);
-        labels[ManagedBy] = "redisinfra";
-        return labels;
-    }
-
     /// <summary>The selector of the twemproxy pods of <paramref name="instance"/>. It must never change.</summary>
-    internal static Dictionary<string, string> ProxySelector(string instance) => new(StringComparer.Ordinal)
-    {
-        [Name] = "twemproxy",
-        [Instance] = instance,
-        [Component] = ProxyComponent,
-    };
-
-    /// <summary>The labels of an object of the Sentinels of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> ForSentinels(string instance)
-    {
-        var labels = SentinelSelector(instance);
-        labels[ManagedBy] = "redisinfra";
-        return labels;
-    }
+    internal static Dictionary<string, string> ProxySelector(string instance) =>
+        Select("twemproxy", instance, ProxyComponent);
 
     /// <summary>The selector of the Sentinels of <paramref name="instance"/>. It must never change.</summary>
-    internal static Dictionary<string, string> SentinelSelector(string instance) => new(StringComparer.Ordinal)
-    {
-        [Name] = "redis-sentinel",
-        [Instance] = instance,
-        [Component] = SentinelComponent,
-    };
-
-    /// <summary>The labels of an object of the HAProxy pods of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> ForHaProxy(string instance)
-    {
-        var labels = HaProxySelector(instance);
-        labels[ManagedBy] = "redisinfra";
-        return labels;
-    }
+    internal static Dictionary<string, string> SentinelSelector(string instance) =>
+        Select("redis-sentinel", instance, SentinelComponent);
 
     /// <summary>The selector of all pods that RedisInfra has deployed.</summary>
     internal static Dictionary<string, string> OwnSelector() =>
         new(StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
 
     /// <summary>The selector of the HAProxy pods of <paramref name="instance"/>. It must never change.</summary>
-    internal static Dictionary<string, string> HaProxySelector(string instance) => new(StringComparer.Ordinal)
-    {
-        [Name] = "haproxy",
-        [Instance] = instance,
-        [Component] = ProxyComponent,
-    };
-
-    /// <summary>The labels of the objects of an exporter.</summary>
-    internal static Dictionary<string, string> ForExporter(string exporter) =>
-        new(ExporterSelector(exporter), StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+    internal static Dictionary<string, string> HaProxySelector(string instance) =>
+        Select("haproxy", instance, ProxyComponent);
 
     /// <summary>
     /// The selector of an exporter's pods. The exporter has its own instance label, so nothing that looks for the pods
     /// of a component finds the exporter or waits for it. The selector must never change.
     /// </summary>
-    internal static Dictionary<string, string> ExporterSelector(string exporter) => new(StringComparer.Ordinal)
-    {
-        [Name] = "exporter",
-        [Instance] = exporter,
-        [Component] = "exporter",
-    };
+    internal static Dictionary<string, string> ExporterSelector(string exporter) =>
+        Select("exporter", exporter, "exporter");
 
     /// <summary>
     /// The labels and the selector of the Jobs of <paramref name="instance"/> with a role: "backup", "restore" or
     /// "POOL-restore". Like an exporter, the Jobs have their own instance label.
     /// </summary>
-    internal static Dictionary<string, string> ForJobs(string instance, string role) => new(StringComparer.Ordinal)
-    {
-        [Name] = "backup",
-        [Instance] = $"{instance}-{role}",
-        [Component] = role.Split('-')[^1],
-        [ManagedBy] = "redisinfra",
-    };
+    internal static Dictionary<string, string> ForJobs(string instance, string role) =>
+        ForPods(Select("backup", $"{instance}-{role}", component: role.Split('-')[^1]));
 
     /// <summary>The value of the component label of pods that run ZooKeeper.</summary>
     internal const string ZookeeperComponent = "server";
 
-    /// <summary>The labels of an object of the ZooKeeper ensemble <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> ForZookeeper(string instance, string component)
-    {
-        var labels = ZookeeperSelector(instance);
-        labels[Component] = component;
-        labels[ManagedBy] = "redisinfra";
-        return labels;
-    }
-
     /// <summary>
     /// The selector of the servers of the ZooKeeper ensemble <paramref name="instance"/>. It must never change.
     /// </summary>
-    internal static Dictionary<string, string> ZookeeperSelector(string instance) => new(StringComparer.Ordinal)
-    {
-        [Name] = "zookeeper",
-        [Instance] = instance,
-        [Component] = ZookeeperComponent,
-    };
+    internal static Dictionary<string, string> ZookeeperSelector(string instance) =>
+        Select("zookeeper", instance, ZookeeperComponent);
 
     /// <summary>
     /// A selector by which the provider finds pods, in the notation of <c>kubectl -l</c>. It never matches pods that
     /// RedisInfra hasn't deployed, although some Helm charts use the same labels.
     /// </summary>
-    internal static string Text(IReadOnlyDictionary<string, string> selector) =>
-        Format(new Dictionary<string, string>(selector) { [ManagedBy] = "redisinfra" });
-
-    /// <summary>Exactly these labels, in the notation of <c>kubectl -l</c>.</summary>
-    private static string Format(IReadOnlyDictionary<string, string> selector) => string.Join(
-        ',', selector.OrderBy(label => label.Key, StringComparer.Ordinal)
+    internal static string Text(IReadOnlyDictionary<string, string> selector) => string.Join(
+        ',', ForPods(selector).OrderBy(label => label.Key, StringComparer.Ordinal)
             .Select(label => $"{label.Key}={label.Value}"));
 
     /// <summary>
@@ -214,9 +151,12 @@ internal static class Labels
     /// </summary>
     internal static string Text(IEnumerable<string> instances, params string[] components) =>
         $"{Instance} in ({string.Join(',', instances)}),{Component} in ({string.Join(',', components)}),"
-        + Format(OwnSelector());
+        + Text(OwnSelector());
 
     /// <summary>The label selector of PVCs with these labels, in the notation of <c>kubectl -l</c>.</summary>
     internal static string PvcSelector(IReadOnlyDictionary<string, string> labels) => string.Join(
         ',', s_pvcLabelKeys.Where(labels.ContainsKey).Select(key => $"{key}={labels[key]}"));
+
+    private static Dictionary<string, string> Select(string name, string instance, string component) =>
+        new(StringComparer.Ordinal) { [Name] = name, [Instance] = instance, [Component] = component };
 }

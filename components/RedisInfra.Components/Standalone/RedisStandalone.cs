@@ -24,10 +24,14 @@ public sealed class RedisStandalone : RedisComponent
         : base(Token, name, args, options)
     {
         args = ExistingPassword.Resolve(this, args);
-        var scope = Validate(name, args, options);
+        var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
+        this.Warn(RedisStandaloneValidation.Warn(name, args));
+        var scope = new RedisStandaloneScope(args, target);
+        var dataLoss = Components.DataLoss.From(args.Storage, args.Persistence).Text;
+        Log.Info($"{scope.Subject}: {dataLoss}.", this);
 
         RedisStandalonePreflight.Declare(scope, options);
-        var users = ServerUsers.Create(scope, args, scope.Spec.AuthSecretName);
+        var users = ServerUsers.Create(scope, args);
         scope.Credentials = DeclareCredentials(scope, users);
         RedisStandaloneServices.DeclarePolicy(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
@@ -43,7 +47,9 @@ public sealed class RedisStandalone : RedisComponent
         backups?.DeclareCronJobs();
         DeclareMonitoring(scope, server);
 
-        SetOutputs(scope, users, lastSteps);
+        var bindings = ServiceBinding.Create(users, scope.Name, scope.Credentials.Port);
+        Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
+        DataLoss = Output.Create(dataLoss);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -52,43 +58,21 @@ public sealed class RedisStandalone : RedisComponent
     [Output("dataLoss")]
     public Output<string> DataLoss { get; private set; } = null!;
 
-    private RedisStandaloneScope Validate(string name, RedisStandaloneArgs args, ComponentResourceOptions? options)
-    {
-        var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
-        var spec = RedisStandaloneSpec.From(args.Name ?? name, args);
-        var warnings = RedisStandaloneValidation.Warn(name, spec);
-        SecurityWarnings.Check(args, warnings);
-        ServerRules.WarnOfStorage("", args, warnings);
-        this.Warn(warnings);
-        Log.Info($"{RedisStandaloneValidation.Where(name)}: {DescribeDataLoss(spec)}.", this);
-        return new RedisStandaloneScope(this, args, spec, target);
-    }
-
     private static PodCredentials DeclareCredentials(RedisStandaloneScope scope, ServerUsers users) =>
         PodCredentials.Declare(scope, new CredentialsContent
         {
-            Pods = Labels.Text(scope.Spec.Selector),
+            Pods = Labels.Text(scope.PodSelector),
             SystemUsers = [SystemUser.Admin, .. scope.OptionalUsers],
             UserLines = users.Lines,
             Settings = [(LiveSettings.File, LiveSettings.Render(scope, scope.Args))],
-            Tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Spec.ServiceName, $"*.{scope.Spec.NodesName}"]),
+            Tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Name, $"*.{scope.NodesName}"]),
         });
 
     private static void DeclareMonitoring(RedisStandaloneScope scope, Resource server)
     {
         var monitored = new MonitoredServers(
-            Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Spec.Persistence.IsNone);
-        string[] pvcs = scope.Spec.Storage is DataStorage.Claims ? [scope.Spec.PvcName] : [];
-        MonitoringWatch.DeclareForServers(scope, monitored, RedisExporter.Route(scope, scope.Host), pvcs, server);
-    }
-
-    private static string DescribeDataLoss(RedisStandaloneSpec spec) =>
-        Components.DataLoss.From(spec.Storage, spec.Persistence).Text;
-
-    private void SetOutputs(RedisStandaloneScope scope, ServerUsers users, Resource[] lastSteps)
-    {
-        var bindings = ServiceBinding.Create(users, scope.Spec.ServiceName, scope.Credentials.Port);
-        Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
-        DataLoss = Output.Create(DescribeDataLoss(scope.Spec));
+            Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Args.Persistence.IsNone);
+        string[] pvcs = scope.Args.Storage is DataStorage.Claims ? [scope.PvcName] : [];
+        MonitoringWatch.DeclareForServers(scope, monitored, Exporter.Route(scope, scope.Host), pvcs, server);
     }
 }

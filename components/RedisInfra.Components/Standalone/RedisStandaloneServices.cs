@@ -10,13 +10,12 @@ internal static class RedisStandaloneServices
     /// <summary>The Service depends on the server, because a Service is only ready when it has an endpoint.</summary>
     public static Service Client(RedisStandaloneScope scope, Resource server)
     {
-        var spec = scope.Spec;
         var args = ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Create(scope.Name, "service")), spec.ServerSelector,
+            scope.Args.Service, scope.Meta(scope.Name, scope.LabelsOf("service")), scope.ServerSelector,
             scope.Credentials.Ports.ServicePorts(),
             // A StatefulSet has no other server to send clients to, so the Service ignores the agent's readiness probe.
             // A Deployment may have two pods, so its Service needs the probe.
-            isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
+            isAlwaysOpen: scope.IsStatefulSet);
         return new Service(scope.ChildName("service"), args, scope.ForClients(server));
     }
 
@@ -29,7 +28,7 @@ internal static class RedisStandaloneServices
         var name = scope.ObjectName(RestoreJob.RoleOf(pool: null));
         var args = ServiceBuilder.Client(
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
-            scope.Meta(name, Labels.Create(scope.Name, "restore")), Labels.WithoutName(scope.Spec.ServerSelector),
+            scope.Meta(name, scope.LabelsOf("restore")), Labels.WithoutName(scope.ServerSelector),
             scope.Credentials.Ports.ServicePorts());
         var service = new Service(scope.ChildNameFor($"{name}-service"), args, scope.Child(server));
         // Mocks of users' tests may return no spec.
@@ -41,7 +40,7 @@ internal static class RedisStandaloneServices
     {
         var network = new NetworkPolicies(scope);
         network.Declare(
-            "policy", scope.Name, Labels.Create(scope.Name, "policy"), Labels.Selector(scope.Name),
+            scope.Name, scope.Selector,
             network.Clients([scope.Args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs(), network.AgentMetrics());
     }

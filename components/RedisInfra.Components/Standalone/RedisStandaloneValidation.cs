@@ -41,17 +41,17 @@ internal static class RedisStandaloneValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(string resourceName, RedisStandaloneSpec spec)
+    public static Violations Warn(string resourceName, RedisStandaloneArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (spec.Storage is DataStorage.Ephemeral && !spec.Persistence.IsNone)
+        if (args.Storage is DataStorage.Ephemeral && !args.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The server saves its data to ephemeral storage.",
                 "The data is lost with the pod.", "Use PVCs or NFS, or turn persistence off for a cache.");
         }
 
-        if (spec.Storage is not DataStorage.Ephemeral && spec.Persistence.IsNone)
+        if (args.Storage is not DataStorage.Ephemeral && args.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Persistence",
@@ -61,6 +61,8 @@ internal static class RedisStandaloneValidation
                 remedy: "Use ephemeral storage for a cache, or turn persistence on.");
         }
 
+        SecurityWarnings.Check(args, violations);
+        ServerRules.WarnOfStorage("", args, violations);
         return violations;
     }
 }

@@ -2,6 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Storage;
 using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
 using KubernetesService = Pulumi.Kubernetes.Core.V1.Service;
 
@@ -16,76 +17,67 @@ internal static class RedisStandaloneWorkloads
     /// <returns>The resource after which the server is ready.</returns>
     public static Resource Declare(RedisStandaloneScope scope)
     {
-        var spec = scope.Spec;
-        var config = VersionedConfig.Create(
-            scope, "config", scope.Name, Labels.Create(scope.Name, "config"), "redis.conf",
-            ServerConfig.Render(scope.Namespace, scope.Args), ServerConfig.Scripts);
-        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
-        var volumes = RedisStandaloneVolumes.Create(scope);
-        Resource[] neededByPod = [config.Files, scope.Credentials.Secret, account, .. volumes];
-
-        var set = new ServerSet(
-            scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [spec.Folder],
-            Template(scope, config))
+        var args = scope.Args;
+        var config = ServerConfig.Declare(scope, args);
+        var account = PodBuilder.Account(scope);
+        var data = new ServerVolume(args.Storage, scope.LabelsOf("volume"))
         {
-            Kind = $"{spec.Workload}",
-            Volumes = [new(spec.Storage, PvcLabels: []) { SharedPvc = spec.PvcName }],
-            Persists = spec.Storage is not DataStorage.Ephemeral && !spec.Persistence.IsNone,
+            SharedPvc = scope.PvcName,
+            FixedFolder = scope.Folder,
+        };
+        Resource[] neededByPod = [config.Files, scope.Credentials.Secret, account, .. DeclareVolume(scope, data)];
+
+        var template = Template(scope, config, data);
+        var set = new ServerSet(scope, "server", scope.Name, scope.PodSelector, [scope.Folder], template)
+        {
+            Kind = $"{args.Workload}",
+            Volumes = [data],
+            Persists = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone,
         };
         scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
         var options = scope.ProtectedChild([dataCheck, .. neededByPod]);
-        if (spec.Workload == RedisStandaloneWorkload.Deployment)
+        if (!scope.IsStatefulSet)
             return DeclareDeployment(scope, set, options);
 
-        options.DependsOn.Add(HeadlessService(scope));
+        options.DependsOn.Add(ServiceBuilder.DeclareNodes(
+            scope, set.Selector, args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()));
         var statefulSet = set.Declare(set.Spec(replicas: 1), options);
         return Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], moves: null);
     }
 
     private static KubernetesDeployment DeclareDeployment(
-        RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options) => new(
-        scope.ChildName("server"),
-        new DeploymentArgs
-        {
-            Metadata = set.Metadata(),
-            Spec = new DeploymentSpecArgs
-            {
-                Replicas = 1,
-                RevisionHistoryLimit = 3,
-                // Two servers that use the same files would overwrite each other's data.
-                Strategy = new DeploymentStrategyArgs { Type = "Recreate" },
-                Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(set.Selector) },
-                Template = set.Template,
-            },
-        },
-        options);
+        RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options)
+    {
+        var spec = Workloads.DeploymentSpec(set.Selector, replicas: 1, set.Template);
+        // Two servers that use the same files would overwrite each other's data.
+        spec.Strategy = new DeploymentStrategyArgs { Type = "Recreate" };
+        return new(scope.ChildName("server"), new DeploymentArgs { Metadata = set.Metadata(), Spec = spec }, options);
+    }
 
-    /// <summary>The headless Service for the pod's DNS name.</summary>
-    private static KubernetesService HeadlessService(RedisStandaloneScope scope) => new(
-        scope.ChildName("nodes"),
-        ServiceBuilder.Headless(
-            scope.Meta(scope.Spec.NodesName, Labels.Create(scope.Name, "nodes")), scope.Spec.Selector,
-            scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()),
-        scope.Child());
+    private static IReadOnlyList<Resource> DeclareVolume(RedisStandaloneScope scope, ServerVolume data)
+    {
+        var labels = data.PvcLabels;
+        if (data.Storage is not DataStorage.Claims storage)
+            return data.Exports(scope, labels, scope.Name, [scope.Folder]);
 
-    private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
+        var spec = VolumeBuilder.ToDeclaredPvc(scope.PvcName, storage)
+            .Apply(pvc => new VolumesSpec(scope.Name, Pods: [], [pvc]) { Labels = labels });
+        var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, storage) };
+        return [new Volumes(scope.ChildName("volumes"), args, scope.ProtectedChild())];
+    }
+
+    private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config, ServerVolume data)
     {
         var args = scope.Args;
         // Every pod of a Deployment is the same member. A second pod of a StatefulSet is another member, and owns no
         // folder.
-        var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
-        var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
-        var pod = new AgentPod(scope, args.EffectiveResources)
-        {
-            Guard = guard,
-            HasMemoryGuard = ServerConfig.IsGuarded(args),
-        };
-        var data = new DataMount(args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder);
-        var placement = new Placement(args.Pod, scope.Spec.Selector, args.Placement) { TopologyKey = null };
-        var spec = pod.RedisSpec(args.GraceSeconds, placement, config, args, data);
+        var guard = scope.IsStatefulSet ? new FolderGuard(scope.Name) : new FolderGuard(scope.Name, scope.Folder);
+        var pod = AgentPod.ForRedis(scope, args) with { Guard = guard };
+        var placement = scope.PlacementOf(scope.PodSelector) with { TopologyKey = null };
+        var server = ServerContainer.Create(args, pod.Resources, data);
+        var spec = pod.Spec(args.GraceSeconds, placement, config, server, data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin));
-        spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
-        return PodBuilder.Template(args, scope.Spec.PodLabels, config.Annotations(), spec);
+        return PodBuilder.Template(args, Labels.ForPods(scope.PodSelector), config.Annotations(), spec);
     }
 }

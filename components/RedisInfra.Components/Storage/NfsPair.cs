@@ -15,6 +15,7 @@ internal sealed record NfsPair(
     Dictionary<string, string> PvcLabels, string? Member)
 {
     /// <summary>One volume and PVC for all members.</summary>
-    public static NfsPair Shared(string rolePrefix, Input<string> pvc, Dictionary<string, string> labels) =>
-        new($"{rolePrefix}volume", $"{rolePrefix}claim", pvc, pvc, labels, labels, null);
+    public static NfsPair Shared(
+        string rolePrefix, Input<string> pvc, Dictionary<string, string> labels, string? member = null) =>
+        new($"{rolePrefix}volume", $"{rolePrefix}claim", pvc, pvc, labels, labels, member);
 }

@@ -21,8 +21,11 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
     /// <summary>The last part of the name of a server's NFS folder, after the pod's name.</summary>
     public string FolderSuffix { get; init; } = "";
 
+    /// <summary>The folder of a single server, which doesn't depend on the name of its pod.</summary>
+    public string? FixedFolder { get; init; }
+
     /// <summary>The name of a server's NFS folder or export.</summary>
-    public string Folder => FolderOf("$(POD_NAME)");
+    public string Folder => FixedFolder ?? FolderOf("$(POD_NAME)");
 
     /// <summary>
     /// The PVC template of the StatefulSet; null if there is none. NFS PVCs are declared separately, and the
@@ -40,7 +43,7 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
     public VolumeArgs? PodVolume => Storage switch
     {
         DataStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
-        DataStorage.Nfs when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
+        _ when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
         _ => null,
     };
 
@@ -50,7 +53,10 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
         get
         {
             var mount = new VolumeMountArgs { Name = Name, MountPath = $"/{Name}" };
-            if (Storage is DataStorage.Nfs { ExportPerMember: false })
+            var isSharedExport = Storage is DataStorage.Nfs { ExportPerMember: false };
+            if (FixedFolder is not null && (isSharedExport || Storage is DataStorage.Claims))
+                mount.SubPath = FixedFolder;
+            else if (isSharedExport)
                 mount.SubPathExpr = Folder;
             return mount;
         }
@@ -78,7 +84,7 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
         if (Storage is not DataStorage.Nfs nfs)
             return [];
         if (SharedPvc is { } pvc)
-            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels));
+            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels, FixedFolder));
         return
         [
             .. pods.SelectMany(pod =>

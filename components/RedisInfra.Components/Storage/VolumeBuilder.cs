@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Components;
 
@@ -82,4 +83,8 @@ internal static class VolumeBuilder
         DataStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
         _ => throw new InvalidOperationException($"bug in RedisInfra: storage {storage.GetType().Name} is not handled"),
     };
+
+    public static Output<DeclaredPvc> ToDeclaredPvc(string name, DataStorage.Claims storage) => Output
+        .Tuple(Inputs.Text(storage.Size.AsQuantity())!.ToOutput(), Inputs.OrNull(storage.StorageClass?.ToOutput()))
+        .Apply(values => new DeclaredPvc(name, values.Item1, values.Item2));
 }

@@ -10,37 +10,37 @@ internal static class NutcrackerConfig
     /// <summary>The start script of a proxy, by file name.</summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Twemproxy/scripts");
 
-    /// <param name="layout">The names of the objects and rings.</param>
+    /// <param name="rings">The pools.</param>
     /// <param name="domain">The domain of the shards' DNS names.</param>
-    public static string Render(TwemproxyLayout layout, string domain)
+    public static string Render(IEnumerable<RingLayout> rings, string domain)
     {
         var text = new StringBuilder();
-        foreach (var ring in layout.Rings)
+        foreach (var ring in rings)
             Append(text, ring, domain);
         return text.ToString();
     }
 
     private static void Append(StringBuilder text, RingLayout ring, string domain)
     {
-        var spec = ring.Spec;
+        var pool = ring.Args;
         void Line(string key, string value) => text.Append("  ").Append(key).Append(": ").Append(value).Append('\n');
 
-        text.Append(text.Length == 0 ? "" : "\n").Append(spec.Name).Append(":\n");
-        Line("listen", $"0.0.0.0:{Number(spec.PodPort)}");
-        Line("hash", NutcrackerNames.NameOf(spec.Hash));
-        if (spec.HashTag is { } tag)
+        text.Append(text.Length == 0 ? "" : "\n").Append(pool.Name).Append(":\n");
+        Line("listen", $"0.0.0.0:{Number(ring.PodPort)}");
+        Line("hash", NutcrackerNames.NameOf(pool.Hash));
+        if (pool.HashTag is { } tag)
             Line("hash_tag", RingFenceText.Quoted(tag));
-        Line("distribution", NutcrackerNames.NameOf(spec.Distribution));
-        if (spec.Timeout is { } timeout)
+        Line("distribution", NutcrackerNames.NameOf(pool.Distribution));
+        if (pool.Timeout is { } timeout)
             Line("timeout", Number((long)timeout.TotalMilliseconds));
-        Line("auto_eject_hosts", spec.Ejection is null ? "false" : "true");
-        if (spec.Ejection is { } ejection)
+        Line("auto_eject_hosts", pool.Ejection is null ? "false" : "true");
+        if (pool.Ejection is { } ejection)
         {
             Line("server_failure_limit", Number(ejection.FailureLimit));
             Line("server_retry_timeout", Number((long)ejection.RetryTimeout.TotalMilliseconds));
         }
 
-        Line("preconnect", spec.Preconnect ? "true" : "false");
+        Line("preconnect", pool.Preconnect ? "true" : "false");
         // Closes the connections of clients that have disappeared without closing them.
         Line("tcpkeepalive", "true");
         // With more than one connection, a client's requests could be executed in the wrong order.

@@ -15,7 +15,7 @@ internal static class ProxyMonitoring
         if (scope.Args.Monitoring is not { } args)
             return;
 
-        var ringsWithoutReplicas = scope.Layout.Rings.Where(ring => !ring.HasReplicas).ToList();
+        var ringsWithoutReplicas = scope.Rings.Where(ring => !ring.HasReplicas).ToList();
         var watched = Proxies(scope);
         if (ringsWithoutReplicas.Count > 0)
             watched = Shards(scope, ringsWithoutReplicas).And(watched);
@@ -25,23 +25,22 @@ internal static class ProxyMonitoring
     private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)
     {
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
-        var isPersistent = rings.Any(ring => !ring.Spec.Persistence.IsNone);
+        var isPersistent = rings.Any(ring => !ring.Args.Persistence.IsNone);
         var pvcs = rings.SelectMany(
-            ring => MonitoringWatch.DataPvcs(ring.Spec.Storage, ring.Shards.Select(shard => shard.Pod)));
+            ring => MonitoringWatch.DataPvcs(ring.Args.Storage, ring.Shards.Select(shard => shard.Pod)));
         return MonitoringSpec.Servers(
             scope.Name, new MonitoredServers(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
-            RedisExporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);
+            Exporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);
     }
 
     private static MonitoringSpec Proxies(TwemproxyScope scope)
     {
-        var labels = Labels.ForTwemproxy(scope.Name);
-        labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
-        var source = new MetricsSource("proxy", labels, Labels.ProxySelector(scope.Name), PodLayout.ProbePort);
-        var ejects = scope.Spec.Rings.Any(ring => ring.Ejection is not null);
+        var source = new MetricsSource("proxy", scope.ProxySelector, PodLayout.ProbePort);
+        var ejects = scope.Rings.Any(ring => ring.Args.Ejection is not null);
         return new MonitoringSpec(
-            "Redis", what => Labels.Create(scope.Name, what), [source],
-            ns => TwemproxyAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Proxies, ejects),
+            [source],
+            ns => TwemproxyAlerts.Create(
+                scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Proxy.Replicas, ejects),
             ns => TwemproxyPanels.Create(source.Series(scope.Name, ns)));
     }
 }

@@ -14,12 +14,8 @@ internal static class ProxyServices
     /// The headless Service for the DNS names of all shards. The names resolve before a shard is ready: nutcracker
     /// blocks all requests while it resolves a name, so it must not retry during the whole start of a shard.
     /// </summary>
-    public static Service Shards(TwemproxyScope scope) => new(
-        scope.ChildName("shards"),
-        ServiceBuilder.Headless(
-            scope.Meta(scope.Layout.ShardsName, Labels.Create(scope.Name, "shards")), Labels.Selector(scope.Name),
-            policy: null, ServiceBuilder.Port("redis", ServerDefaults.Port)),
-        scope.Child());
+    public static Service Shards(TwemproxyScope scope) => ServiceBuilder.DeclareNodes(
+        scope, scope.Selector, policy: null, ServiceBuilder.Port("redis", ServerDefaults.Port));
 
     /// <summary>
     /// The Service for clients. It depends on the proxies, because a Service is only ready when it has an endpoint.
@@ -27,9 +23,9 @@ internal static class ProxyServices
     public static Service Client(TwemproxyScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.ForTwemproxy(scope.Name)),
-            Labels.ProxySelector(scope.Name),
-            scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port, ring.PodPort))),
+            scope.Args.Service, scope.Meta(scope.Name, Labels.ForPods(scope.ProxySelector)),
+            scope.ProxySelector,
+            scope.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Args.Port, ring.PodPort))),
         scope.ForClients(dependsOn));
 
     /// <summary>
@@ -39,8 +35,8 @@ internal static class ProxyServices
     public static Service Stats(TwemproxyScope scope) => new(
         scope.ChildName("stats"),
         ServiceBuilder.Headless(
-            scope.Meta(scope.Layout.StatsName, Labels.ForTwemproxy(scope.Name)), Labels.ProxySelector(scope.Name),
-            policy: null, ServiceBuilder.Port(StatsPortName, scope.Spec.StatsPort)),
+            scope.Meta(scope.StatsName, Labels.ForPods(scope.ProxySelector)), scope.ProxySelector,
+            policy: null, ServiceBuilder.Port(StatsPortName, scope.Args.Proxy.StatsPort)),
         scope.Child());
 
     /// <summary>
@@ -49,17 +45,16 @@ internal static class ProxyServices
     public static void DeclarePolicies(TwemproxyScope scope)
     {
         var name = scope.Name;
-        var layout = scope.Layout;
         var shards = Labels.Selector(name);
         var proxies = Labels.ProxySelector(name);
         var network = new NetworkPolicies(scope);
         network.Declare(
-            "shards-policy", layout.ShardsName, Labels.Create(name, "policy"), shards,
+            scope.NodesName, shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs(), network.AgentMetrics());
         network.Declare(
-            "proxy-policy", layout.ProxyName, Labels.ForTwemproxy(name), proxies,
-            network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.PodPort)),
-            network.Metrics(scope.Spec.StatsPort), network.AgentMetrics());
+            scope.ProxyName, proxies,
+            network.Clients([scope.Args.Service.Type], scope.Rings.Select(ring => ring.PodPort)),
+            network.Metrics(scope.Args.Proxy.StatsPort), network.AgentMetrics());
     }
 }

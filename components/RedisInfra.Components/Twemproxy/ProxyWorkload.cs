@@ -11,10 +11,10 @@ internal static class ProxyWorkload
 {
     public static Resource Declare(TwemproxyScope scope, Resource[] dependsOn)
     {
-        var config = TwemproxyConfiguration.OfProxies(scope);
-        var labels = Labels.ForTwemproxy(scope.Name);
-        var selector = Labels.ProxySelector(scope.Name);
-        Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
+        var selector = scope.ProxySelector;
+        var text = scope.Domain.Apply(domain => NutcrackerConfig.Render(scope.Rings, domain));
+        var config = VersionedConfig.Create(
+            scope, scope.ProxyName, selector, "nutcracker.yml", text, NutcrackerConfig.Scripts);
         var pod = new AgentPod(scope, scope.Args.Proxy.EffectiveResources, ServerKind.Proxy)
         {
             Env = [.. AgentVariables(scope)],
@@ -28,18 +28,15 @@ internal static class ProxyWorkload
         {
             Options = { DnsOption("timeout", "1"), DnsOption("attempts", "2") },
         };
-        return Workloads.Proxies(
-            scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
-            PodBuilder.Template(scope.Args, labels, config.Annotations(), spec),
-            [config.Files, .. dependsOn]);
+        return Workloads.Proxies(scope, selector, scope.Args.Proxy.Replicas, config, spec, dependsOn);
     }
 
     private static IEnumerable<EnvVarArgs> AgentVariables(TwemproxyScope scope)
     {
-        yield return Variable(PodLayout.StatsPort, scope.Spec.StatsPort.ToString(CultureInfo.InvariantCulture));
-        yield return Variable(PodLayout.MbufBytes, scope.Spec.MbufBytes.ToString(CultureInfo.InvariantCulture));
+        yield return Variable(PodLayout.StatsPort, scope.Args.Proxy.StatsPort.ToString(CultureInfo.InvariantCulture));
+        yield return Variable(PodLayout.MbufBytes, scope.Args.Proxy.MbufBytes.ToString(CultureInfo.InvariantCulture));
         yield return ContainerBuilder.FromField(PodLayout.PodIps, "status.podIPs");
-        if (scope.Layout.Rings.Any(ring => ring.HasReplicas))
+        if (scope.Rings.Any(ring => ring.HasReplicas))
             yield return Variable(PodLayout.ShardSentinels, ReplicatedShards.SentinelsOfAny(scope));
     }
 
@@ -64,9 +61,9 @@ internal static class ProxyWorkload
                 },
             },
         };
-        foreach (var ring in scope.Spec.Rings)
+        foreach (var ring in scope.Rings)
             container.Ports.Add(ContainerBuilder.Port(ring.Name, ring.PodPort));
-        container.Ports.Add(ContainerBuilder.Port(ProxyServices.StatsPortName, scope.Spec.StatsPort));
+        container.Ports.Add(ContainerBuilder.Port(ProxyServices.StatsPortName, scope.Args.Proxy.StatsPort));
         return container;
     }
 

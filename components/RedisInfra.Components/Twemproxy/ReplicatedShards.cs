@@ -23,30 +23,10 @@ internal static class ReplicatedShards
         return shards;
     }
 
-    /// <summary>The servers of a shard: "host:port,host:port".</summary>
-    public static Output<string> Members(TwemproxyScope scope, RingLayout ring, RingShard shard) =>
-        scope.NamespaceDomain.Apply(domain =>
-            string.Join(',', Hosts(ring, shard).Select(host => $"{host}.{domain}:{ServerDefaults.Port}")));
-
-    /// <summary>The DNS names of a shard's servers within the namespace.</summary>
-    public static IEnumerable<string> Hosts(RingLayout ring, RingShard shard)
-    {
-        var layout = RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
-        return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
-    }
-
-    /// <summary>The pods of a shard's servers.</summary>
-    public static IEnumerable<string> Pods(RingLayout ring, RingShard shard) =>
-        RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring))).MemberPods;
-
-    /// <summary>The members and the Sentinels of a shard, as their placement is judged.</summary>
-    public static DeclaredGroup GroupOf(RingLayout ring, RingShard shard) =>
-        RedisSentinelSpec.From(shard.Pod, Shape(ring)).ToGroup();
-
     /// <summary>The Sentinels of any shard, with * for the shard's name: "host:port host:port".</summary>
     public static Output<string> SentinelsOfAny(TwemproxyScope scope) => scope.NamespaceDomain.Apply(domain =>
     {
-        var workload = RedisSentinelLayout.SentinelWorkload("*");
+        var workload = RedisSentinelScope.SentinelWorkload("*");
         var addresses = Enumerable.Range(0, Sentinels)
             .Select(number => $"{workload}-{number}.*-sentinels.{domain}.:{PodLayout.SentinelPort}");
         return string.Join(' ', addresses);
@@ -55,16 +35,15 @@ internal static class ReplicatedShards
     private static RedisSentinelArgs Args(
         TwemproxyScope scope, RingLayout ring, RingShard shard, RedisAuth auth, Drain drain)
     {
-        var args = Shape(ring);
+        var args = ArgsOf(ring.Args);
         args.Name = shard.Pod;
         args.Pool = new EnclosingPool(
             scope.Parent, scope.Name, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
-            Labels.ProxySelector(scope.Name), scope.RequirableKeys);
+            scope.ProxySelector, scope.RequirableKeys);
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;
         CopyComponentArgs(scope.Args, args);
-        CopyServerArgs(scope.ArgsOf(ring), args);
         if (scope.Args.NetworkPolicy)
             args.Clients = ClientsOf(scope, ring);
         return args;
@@ -89,38 +68,34 @@ internal static class ReplicatedShards
         to.MetricsClients = from.MetricsClients;
     }
 
-    private static void CopyServerArgs(TwemproxyServerPoolArgs from, RedisSentinelArgs to)
-    {
-        to.Resources = from.Resources;
-        to.Config = from.Config;
-        to.Modules = from.Modules;
-        to.MaxMemoryPercent = from.MaxMemoryPercent;
-        to.MemoryGuard = from.MemoryGuard;
-        to.MaxMemoryPolicy = from.MaxMemoryPolicy;
-        to.AllowDataLoss = from.AllowDataLoss;
-    }
-
     /// <summary>The pods that may connect to a shard.</summary>
     private static List<RedisClientArgs> ClientsOf(TwemproxyScope scope, RingLayout ring)
     {
-        List<Dictionary<string, string>> selectors = [Labels.ProxySelector(scope.Name)];
+        List<Dictionary<string, string>> selectors = [scope.ProxySelector];
         // Shards copy keys to one another when the ring changes. A list of the shards would make the policies of a pool
         // grow with the square of their number, and a new shard would change all of them.
         selectors.Add(new(Labels.OwnSelector()) { [Labels.Ring] = ring.WorkloadName });
         // The command restore uses these labels, too, even if no backups are declared.
         selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
-        if (scope.ArgsOf(ring).Restore is not null)
-            selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));
+        if (ring.Args.Restore is not null)
+            selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Name)));
         return [.. selectors.Select(selector => new RedisClientArgs { PodLabels = Inputs.Map(selector) })];
     }
 
-    /// <summary>The arguments that decide which objects a shard has.</summary>
-    private static RedisSentinelArgs Shape(RingLayout ring) => new()
+    /// <summary>The arguments of a shard that come from its pool.</summary>
+    public static RedisSentinelArgs ArgsOf(TwemproxyServerPoolArgs pool) => new()
     {
-        Replicas = ring.Spec.Replicas,
+        Replicas = pool.ReplicasPerShard,
         Sentinels = Sentinels,
         Proxy = null,
-        Storage = ring.Spec.Storage,
-        Persistence = ring.Spec.Persistence,
+        Storage = pool.Storage,
+        Persistence = pool.Persistence,
+        Resources = pool.Resources,
+        Config = pool.Config,
+        Modules = pool.Modules,
+        MaxMemoryPercent = pool.MaxMemoryPercent,
+        MemoryGuard = pool.MemoryGuard,
+        MaxMemoryPolicy = pool.MaxMemoryPolicy,
+        AllowDataLoss = pool.AllowDataLoss,
     };
 }

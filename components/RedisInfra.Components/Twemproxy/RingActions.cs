@@ -12,11 +12,9 @@ internal static class RingActions
     public static TopologyArgs Args(TwemproxyScope scope, RingLayout ring)
     {
         // Shards with replicas manage their own PVCs.
-        var kubernetes = ring.HasReplicas
-            ? scope.Kubernetes
-            : VolumeBuilder.Access(scope, scope.DataOf(ring).PvcLabels, ring.Spec.Storage);
-        var pool = scope.ArgsOf(ring);
-        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
+        var data = ring.HasReplicas ? null : ring.Data;
+        var pool = ring.Args;
+        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), data);
         args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
         if (Inputs.Joined(pool.AllowDataLoss) is { } consent)
             args.AllowDataLoss = consent;
@@ -25,31 +23,25 @@ internal static class RingActions
 
     private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)
     {
-        var spec = ring.Spec;
-        var hash = NutcrackerNames.ToModel(spec.Hash);
-        var distribution = NutcrackerNames.ToModel(spec.Distribution);
+        var pool = ring.Args;
+        var hash = NutcrackerNames.ToModel(pool.Hash);
+        var distribution = NutcrackerNames.ToModel(pool.Distribution);
         var shardsWithReplicas = ring.HasReplicas ? ring.Shards : [];
         return new PoolSpec(
-            $"{scope.Name}/{spec.Name}", [.. ring.Shards.Select(shard => Server(scope, ring, shard))], hash,
-            distribution, Policy(spec.OnChange), Labels.Text(Labels.ProxySelector(scope.Name)))
+            $"{scope.Name}/{pool.Name}", [.. ring.Shards.Select(shard => Server(ring, shard))], hash,
+            distribution, Policy(pool.OnRingChange), Labels.Text(scope.ProxySelector))
         {
-            HashTag = spec.HashTag,
-            Members = shardsWithReplicas.ToImmutableDictionary(shard => shard.Pod, shard => Members(ring, shard)),
+            HashTag = pool.HashTag,
+            Members = shardsWithReplicas.ToImmutableDictionary(shard => shard.Pod, shard => Members(shard)),
         };
     }
 
-    private static RingServer Server(TwemproxyScope scope, RingLayout ring, RingShard shard)
-    {
-        var host = ring.HasReplicas ? shard.Pod : $"{shard.Pod}.{scope.Layout.ShardsName}";
-        return new RingServer(shard.Pod, host, ServerDefaults.Port, shard.Weight);
-    }
+    private static RingServer Server(RingLayout ring, RingShard shard) =>
+        new(shard.Pod, ring.HasReplicas ? shard.Pod : shard.Hosts[0], ServerDefaults.Port, shard.Weight);
 
     /// <summary>The first part of a member's host is the name of its pod.</summary>
-    private static ImmutableArray<Member> Members(RingLayout ring, RingShard shard) =>
-    [
-        .. ReplicatedShards.Hosts(ring, shard)
-            .Select((host, index) => new Member(host.Split('.')[0], 0, index, host, ServerDefaults.Port)),
-    ];
+    private static ImmutableArray<Member> Members(RingShard shard) =>
+        [.. shard.Hosts.Select((host, index) => new Member(host.Split('.')[0], 0, index, host, ServerDefaults.Port))];
 
     private static RingChangePolicy Policy(TwemproxyRingChange onChange) => onChange switch
     {

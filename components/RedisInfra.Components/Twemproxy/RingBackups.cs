@@ -9,27 +9,11 @@ internal static class RingBackups
 {
     /// <summary>Declares the checks of the backups; null if no backups are declared.</summary>
     public static BackupJobs? DeclareBackupChecks(TwemproxyScope scope) =>
-        BackupJobs.DeclareChecks(scope, [.. scope.Layout.Rings.Select(ring => SourceOf(scope, ring))]);
+        BackupJobs.DeclareChecks(scope, [.. scope.Rings.Select(ring => SourceOf(scope, ring))]);
 
-    /// <summary>Declares the check of each restore. All later children wait for these checks.</summary>
-    /// <returns>The restores by the name of their pool.</returns>
-    public static Dictionary<string, RestoreJob> DeclareRestoreChecks(TwemproxyScope scope)
-    {
-        var restores = new Dictionary<string, RestoreJob>();
-        RestoreJob? last = null;
-        foreach (var ring in scope.Layout.Rings)
-        {
-            if (scope.ArgsOf(ring).Restore is not { } args)
-                continue;
-            last = new RestoreJob(scope, args, SourceOf(scope, ring));
-            restores.Add(ring.Spec.Name, last);
-        }
-
-        // The last check waits for the checks before it.
-        if (last is not null)
-            scope.LaterChildrenWaitFor(last.Check);
-        return restores;
-    }
+    /// <summary>Declares the checks of restores, and returns each pool's restore; null if it has none.</summary>
+    public static List<RestoreJob?> DeclareRestoreChecks(TwemproxyScope scope) =>
+        [.. scope.Rings.Select(ring => RestoreJob.DeclareCheck(scope, SourceOf(scope, ring)))];
 
     /// <summary>
     /// Formats the ring for a restore. It has no real addresses, because only the shards' names decide which shard has
@@ -39,38 +23,27 @@ internal static class RingBackups
     {
         var servers = ring.Shards.Select(
             shard => new RingServer(shard.Pod, shard.Pod, ServerDefaults.Port, shard.Weight));
-        return RingFenceText.Lines(new(ring.Spec.Name, [.. servers])
+        return RingFenceText.Lines(new(ring.Name, [.. servers])
         {
-            Hash = NutcrackerNames.ToModel(ring.Spec.Hash),
-            HashTag = ring.Spec.HashTag ?? "",
-            Distribution = NutcrackerNames.ToModel(ring.Spec.Distribution),
+            Hash = NutcrackerNames.ToModel(ring.Args.Hash),
+            HashTag = ring.Args.HashTag ?? "",
+            Distribution = NutcrackerNames.ToModel(ring.Args.Distribution),
         });
     }
 
     private static BackupSource SourceOf(TwemproxyScope scope, RingLayout ring)
     {
-        var spec = ring.Spec;
+        var pool = ring.Args;
         var pods = ring.HasReplicas
             ? Labels.Text(ring.Shards.Select(shard => shard.Pod), Labels.NodeComponent)
-            : Labels.Text(Labels.Selector(scope.Name, pool: spec.Name));
-        var hosts = scope.NamespaceDomain.Apply(domain => HostsOf(scope, ring, domain));
-        return BackupSource.Create(scope, BackupTopology.Twemproxy, scope.ArgsOf(ring), hosts, pods) with
+            : Labels.Text(Labels.Selector(scope.Name, pool: pool.Name));
+        var hosts = scope.NamespaceDomain.Apply(domain => ring.Shards.SelectMany(
+            shard => shard.Hosts.Select(host => new ShardHost(shard.Pod, $"{host}.{domain}"))));
+        var weights = ring.Shards.Select(shard => shard.Weight);
+        return BackupSource.Create(scope, BackupTopology.Twemproxy, ring.Args, hosts, pods) with
         {
-            Pool = spec.Name,
-            Ring = $"{spec.Hash} {spec.Distribution} {spec.HashTag} {string.Join(',', spec.Weights)}",
+            Ring = $"{pool.Hash} {pool.Distribution} {pool.HashTag} {string.Join(',', weights)}",
             RingLines = FormatRing(ring),
         };
-    }
-
-    private static IEnumerable<ShardHost> HostsOf(TwemproxyScope scope, RingLayout ring, string domain)
-    {
-        foreach (var shard in ring.Shards)
-        {
-            var hosts = ring.HasReplicas
-                ? ReplicatedShards.Hosts(ring, shard)
-                : [$"{shard.Pod}.{scope.Layout.ShardsName}"];
-            foreach (var host in hosts)
-                yield return new ShardHost(shard.Pod, $"{host}.{domain}");
-        }
     }
 }

@@ -6,6 +6,9 @@ namespace RedisInfra.Components;
 /// <summary>The rules for a pool.</summary>
 internal static class RingValidation
 {
+    /// <summary>The objects of a pool with this name would have the same names as those of the proxies.</summary>
+    private const string ReservedPoolName = "proxy";
+
     private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
         ("databases", "twemproxy only supports database 0", ManagedDirectives.LeaveOut));
 
@@ -13,7 +16,7 @@ internal static class RingValidation
 
     public static bool IsPoolName(string name)
     {
-        var isReserved = name is TwemproxyLayout.ReservedPoolName or ProxyServices.StatsPortName;
+        var isReserved = name is ReservedPoolName or ProxyServices.StatsPortName;
         var hasValidLength = name.Length is > 0 and <= TwemproxyDefaults.MaxPoolNameLength;
         if (isReserved || !hasValidLength)
             return false;
@@ -31,7 +34,7 @@ internal static class RingValidation
             violations.AddInvalidName(
                 "Pools", pool.Name,
                 $"The name of a pool has 1 to {TwemproxyDefaults.MaxPoolNameLength} lower-case letters and digits, "
-                + $"starts with a letter, and isn't {TwemproxyLayout.ReservedPoolName} or "
+                + $"starts with a letter, and isn't {ReservedPoolName} or "
                 + $"{ProxyServices.StatsPortName}.");
         }
 
@@ -54,7 +57,7 @@ internal static class RingValidation
     public static void Warn(TwemproxyServerPoolArgs pool, Violations violations)
     {
         var prefix = Prefix(pool.Name);
-        var keepsData = RingSpec.From(pool).KeepsData;
+        var keepsData = pool.Storage is not DataStorage.Ephemeral && !pool.Persistence.IsNone;
         ServerRules.WarnOfStorage(prefix, pool, violations);
         if (pool.Timeout is null)
             violations.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");

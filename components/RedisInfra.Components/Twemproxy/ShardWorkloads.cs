@@ -7,17 +7,16 @@ internal static class ShardWorkloads
 {
     /// <param name="scope">The component's scope.</param>
     /// <param name="auth">The password of clients.</param>
-    /// <param name="restores">The declared restores by pool.</param>
+    /// <param name="restores">The restore of each pool; null if it has none.</param>
     /// <param name="neededByPods">What must exist before the pods of any shard.</param>
     /// <returns>For each ring, the resource after which its shards can serve.</returns>
     public static List<Resource> Declare(
-        TwemproxyScope scope, RedisAuth auth, Dictionary<string, RestoreJob> restores, Resource[] neededByPods)
+        TwemproxyScope scope, RedisAuth auth, List<RestoreJob?> restores, Resource[] neededByPods)
     {
         var rings = new List<Resource>();
-        foreach (var ring in scope.Layout.Rings)
+        foreach (var (ring, restore) in scope.Rings.Zip(restores))
         {
             var topology = DeclareRing(scope, ring, auth, neededByPods);
-            var restore = restores.GetValueOrDefault(ring.Spec.Name);
             rings.Add(restore?.DeclareImport(topology) ?? topology);
         }
 
@@ -27,7 +26,7 @@ internal static class ShardWorkloads
     private static Topology DeclareRing(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Resource[] neededByPods)
     {
         var drain = new Drain(
-            scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
+            scope.ChildName($"{ring.Name}-drain"), RingActions.Args(scope, ring),
             scope.ProtectedChild(scope.Credentials.Secret));
         var topologyArgs = RingActions.Args(scope, ring);
         topologyArgs.ChangeId = drain.LastChangeId;
@@ -38,7 +37,7 @@ internal static class ShardWorkloads
         }
         else
         {
-            var config = TwemproxyConfiguration.OfShards(scope, ring);
+            var config = ServerConfig.Declare(scope, ring.Args);
             var set = Describe(scope, ring, config);
             topologyArgs.Workloads = ServerSet.Digests([set]);
             Resource[] mounted = [config.Files, scope.Credentials.Secret, .. neededByPods];
@@ -47,48 +46,38 @@ internal static class ShardWorkloads
 
         // The topology is protected with the component, because a pool can be removed while its component stays.
         return new Topology(
-            scope.ChildName($"{ring.Spec.Name}-topology"), topologyArgs, scope.ProtectedChild([.. shards]));
+            scope.ChildName($"{ring.Name}-topology"), topologyArgs, scope.ProtectedChild([.. shards]));
     }
 
     /// <summary>Declares the shards of a ring without replicas, with their data check and their rollout.</summary>
     private static Rollout DeclareStatefulSet(
         TwemproxyScope scope, RingLayout ring, ServerSet set, Drain drain, Resource[] mounted)
     {
-        var pool = ring.Spec.Name;
-        var exports = scope.DataOf(ring).Exports(
+        var pool = ring.Name;
+        var exports = ring.Data.Exports(
             scope, Labels.Create(scope.Name, "volume", pool: pool), ring.WorkloadName, set.Pods);
-        scope.Inventory.Costs.AddShards(ring.Shards.Length, scope.ArgsOf(ring));
-        var settings = ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length)
-            .Apply(spec => spec with { IsPool = true });
+        scope.Inventory.Costs.AddShards(ring.Shards.Count, ring.Args);
+        var settings = ServerConfig.CheckOf(scope, ring.Args, ring.Shards.Count);
         var dataCheck = DataCheck.Create($"{pool}-data-check", [set], settings, [drain, .. mounted, .. exports]);
-        // The keys of an unavailable shard can't be reached, so only one shard may be unavailable.
-        Workloads.Budget(
-            scope, $"{pool}-budget", ring.WorkloadName, Labels.Create(scope.Name, "budget", pool: pool), set.Selector);
         var statefulSet = set.Declare(drain, [dataCheck, .. mounted, .. exports]);
         return Rollout.Create(scope, $"{pool}-rollout", dataCheck, [set], [statefulSet], moves: null);
     }
 
     private static ServerSet Describe(TwemproxyScope scope, RingLayout ring, VersionedConfig config)
     {
-        var labels = Labels.Create(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
-        var selector = Labels.Selector(scope.Name, pool: ring.Spec.Name);
-        var data = scope.DataOf(ring);
-        var pod = new AgentPod(scope, scope.ArgsOf(ring).EffectiveResources)
-        {
-            Guard = new FolderGuard(ring.WorkloadName),
-            HasMemoryGuard = ServerConfig.IsGuarded(scope.ArgsOf(ring)),
-        };
-        var spec = pod.RedisSpec(
-            TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(selector), config, scope.Args, data);
+        var selector = Labels.Selector(scope.Name, pool: ring.Name);
+        var data = ring.Data;
+        var pod = AgentPod.ForRedis(scope, ring.Args) with { Guard = new FolderGuard(ring.WorkloadName) };
+        var server = ServerContainer.Create(scope.Args, pod.Resources, data);
+        var spec = pod.Spec(TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(selector), config, server, data);
         spec.Volumes.Add(TwemproxyUsers.ForRing(scope, ring).VolumeForServer(SystemUser.Admin));
-        var template = PodBuilder.Template(scope.Args, labels, config.Annotations(), spec);
+        var template = PodBuilder.Template(scope.Args, Labels.ForPods(selector), config.Annotations(), spec);
         var pods = ring.Shards.Select(shard => shard.Pod).ToList();
-        return new ServerSet(
-            scope, ring.Spec.Name, ring.WorkloadName, labels, selector, scope.Layout.ShardsName, pods, template)
+        return new ServerSet(scope, ring.Name, ring.WorkloadName, selector, pods, template)
         {
             Guard = pod.Guard,
             Volumes = [data],
-            Persists = !ring.Spec.Persistence.IsNone,
+            Persists = !ring.Args.Persistence.IsNone,
         };
     }
 }

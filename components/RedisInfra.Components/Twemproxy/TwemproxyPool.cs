@@ -28,13 +28,15 @@ public sealed class TwemproxyPool : RedisComponent
         : base(Token, name, args, options)
     {
         args = ExistingPassword.Resolve(this, args);
-        var scope = Validate(name, args, options);
+        var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
+        this.Warn(TwemproxyValidation.Warn(name, args));
+        var scope = new TwemproxyScope(args, target);
 
         TwemproxyPreflight.Declare(scope, options);
         var auth = RedisAuth.Create(
-            scope, args.Password, scope.Layout.AuthSecretName, Labels.Create(scope.Name, "auth"));
+            scope, args.Password, scope.LabelsOf("auth"));
         scope.Credentials = TwemproxyUsers.Declare(scope, auth);
-        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
+        var account = PodBuilder.Account(scope);
         var shardNames = ProxyServices.Shards(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
         ProxyServices.DeclarePolicies(scope);
@@ -53,7 +55,7 @@ public sealed class TwemproxyPool : RedisComponent
         ProxyMonitoring.Declare(scope, proxies);
 
         SetOutputs(scope, auth, lastStep);
-        Rollout.DeclareForProxies(scope, Labels.ProxySelector(scope.Name));
+        Rollout.DeclareForProxies(scope, scope.ProxySelector);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
@@ -80,22 +82,15 @@ public sealed class TwemproxyPool : RedisComponent
     [Output("statsEndpoint")]
     public Output<string> StatsEndpoint { get; private set; } = null!;
 
-    private TwemproxyScope Validate(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options)
-    {
-        var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
-        var spec = TwemproxySpec.From(args.Name ?? name, args);
-        this.Warn(TwemproxyValidation.Warn(name, args));
-        return new TwemproxyScope(this, args, spec, target);
-    }
-
     private void SetOutputs(TwemproxyScope scope, RedisAuth auth, Resource lastStep)
     {
-        var rings = scope.Spec.Rings;
+        var rings = scope.Rings;
         var bindings = rings.Select(
-            ring => new ServiceBinding(ring.Name, scope.Layout.ServiceName, ring.Port, User: null, auth.Password));
+            ring => new ServiceBinding(ring.Name, scope.Name, ring.Args.Port, User: null, auth.Password));
         Publish(scope, auth, [.. bindings], ProxyOption, lastStep);
 
-        Endpoints = Host.Apply(host => rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Port}"));
+        Endpoints = Host.Apply(
+            host => rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Args.Port}"));
         // A connection string without an endpoint is the part that all pools share.
         var sharedOptions = scope.Credentials.ConnectionString(auth, Output.Create(ProxyOption));
         ConnectionStrings = Output.Tuple(Endpoints, sharedOptions).Apply(values =>
@@ -103,22 +98,14 @@ public sealed class TwemproxyPool : RedisComponent
             var (endpoints, options) = values;
             return endpoints.ToImmutableDictionary(pool => pool.Key, pool => pool.Value + options);
         });
-        Shards = lastStep.Urn.Apply(_ => ShardsByPool(scope));
-        StatsEndpoint = Namespace.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{scope.Spec.StatsPort}");
+        Shards = scope.NamespaceDomain.After(lastStep.Urn)
+            .Apply(domain => rings.ToImmutableDictionary(ring => ring.Name, ring => AddressesOf(ring, domain)));
+        StatsEndpoint = Namespace.Apply(ns => $"{scope.StatsName}.{ns}.svc:{scope.Args.Proxy.StatsPort}");
     }
 
-    private static Output<ImmutableDictionary<string, ImmutableArray<string>>> ShardsByPool(TwemproxyScope scope)
+    private static ImmutableArray<string> AddressesOf(RingLayout ring, string domain)
     {
-        var pools = scope.Layout.Rings.Select(
-            ring => ShardsOf(scope, ring).Apply(shards => KeyValuePair.Create(ring.Spec.Name, shards)));
-        return Output.All(pools).Apply(known => known.ToImmutableDictionary());
-    }
-
-    private static Output<ImmutableArray<string>> ShardsOf(TwemproxyScope scope, RingLayout ring)
-    {
-        if (ring.HasReplicas)
-            return Output.All(ring.Shards.Select(shard => ReplicatedShards.Members(scope, ring, shard)));
-        return scope.Domain.Apply(
-            domain => ring.Shards.Select(shard => $"{shard.Pod}.{domain}:{ServerDefaults.Port}").ToImmutableArray());
+        var shards = ring.Shards.Select(shard => shard.Hosts.Select(host => $"{host}.{domain}:{ServerDefaults.Port}"));
+        return [.. shards.Select(members => string.Join(',', members))];
     }
 }

@@ -19,4 +19,6 @@ public sealed class TwemproxyPoolArgs : RedisComponentArgs
     internal override int GraceSeconds => Pools.Any(pool => pool.ReplicasPerShard > 0)
         ? Math.Max(SentinelDefaults.GraceSeconds, TwemproxyDefaults.ShardGraceSeconds)
         : TwemproxyDefaults.ShardGraceSeconds;
+
+    internal override IReadOnlyList<IRedisServer> Servers => Pools;
 }

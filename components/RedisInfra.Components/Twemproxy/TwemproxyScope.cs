@@ -7,9 +7,7 @@ using RedisInfra.Model.Takeover.Sources;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of the proxies' and shards' objects need.</summary>
-internal sealed class TwemproxyScope(
-    TwemproxyPool component, TwemproxyPoolArgs args, TwemproxySpec spec, ComponentTarget target)
-    : RedisScope(component, spec.Name, target)
+internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget target) : RedisScope(target)
 {
     public override TwemproxyPoolArgs Args => args;
 
@@ -26,18 +24,19 @@ internal sealed class TwemproxyScope(
         }
     }
 
-    public TwemproxySpec Spec { get; } = spec;
+    public override string NodesRole => "shards";
 
-    public TwemproxyLayout Layout { get; } = TwemproxyLayout.From(spec);
+    public string ProxyName => ObjectName("proxy");
 
-    public override IReadOnlyList<string> RestoreRoles =>
-        [.. Args.Pools.Where(pool => pool.Restore is not null).Select(pool => RestoreJob.RoleOf(pool.Name))];
+    public string StatsName => ObjectName("proxies");
+
+    public Dictionary<string, string> ProxySelector => Labels.ProxySelector(Name);
+
+    public IReadOnlyList<RingLayout> Rings => field ??= RingLayout.AllOf(Name, Args);
 
     /// <summary>The instance labels of all pods. The pods of a shard with replicas have the shard's name.</summary>
-    public IReadOnlyList<string> Instances => [Name, .. Layout.ReplicatedShards.Select(shard => shard.Pod)];
-
-    /// <summary>The domain of the shards' DNS names.</summary>
-    public Output<string> Domain => DomainOf(Layout.ShardsName);
+    public IReadOnlyList<string> Instances =>
+        [Name, .. Rings.Where(ring => ring.HasReplicas).SelectMany(ring => ring.Shards).Select(shard => shard.Pod)];
 
     /// <summary>A takeover needs a single pool. Aliases lead to all pools.</summary>
     public TakeoverDestination TakeoverDestination
@@ -45,27 +44,12 @@ internal sealed class TwemproxyScope(
         get
         {
             var pool = Args.Pools[0];
-            var ports = Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.PodPort}"));
+            var ports = Rings.Select(ring => new ServicePort(ring.Name, ring.Args.Port, $"{ring.PodPort}"));
             return new TakeoverDestination(BackupTopology.Twemproxy, pool, pool.Shards, pool.ReplicasPerShard)
             {
                 WriteServiceTypes = [Args.Service.Type],
-                WriteRoute = new AliasRoute(Layout.ServiceName, Labels.ProxySelector(Name), [.. ports], ""),
+                WriteRoute = new AliasRoute(Name, Labels.ProxySelector(Name), [.. ports], ""),
             };
         }
     }
-
-    /// <summary>The placement of proxies or of a pool's shards. Each of these groups is spread separately.</summary>
-    public Placement PlacementOf(Dictionary<string, string> selector) =>
-        new(Args.Pod, selector, Args.Placement);
-
-    /// <summary>The volume of each shard of a ring.</summary>
-    public ServerVolume DataOf(RingLayout ring) =>
-        new(ring.Spec.Storage, Labels.Create(Name, Labels.NodeComponent, pool: ring.Spec.Name))
-        {
-            RolePrefix = $"{ring.Spec.Name}-",
-            SharedPvc = ring.SharedPvc,
-        };
-
-    /// <summary>The arguments of a ring.</summary>
-    public TwemproxyServerPoolArgs ArgsOf(RingLayout ring) => Args.Pools.Single(pool => pool.Name == ring.Spec.Name);
 }

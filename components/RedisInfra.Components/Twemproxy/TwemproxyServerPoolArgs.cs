@@ -161,7 +161,7 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
 
     internal ContainerResources EffectiveResources => Resources.OrServerDefaults();
 
-    ContainerResources IRedisServer.EffectiveResources => EffectiveResources;
+    string IRedisServer.PoolName => Name;
 
     bool IRedisServer.IsBehindTwemproxy => true;
 

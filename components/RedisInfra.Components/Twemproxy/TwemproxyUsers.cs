@@ -12,7 +12,7 @@ internal static class TwemproxyUsers
     public static PodCredentials Declare(TwemproxyScope scope, RedisAuth auth)
     {
         var previousPassword = scope.Args.PreviousPassword;
-        var hasSentinels = scope.Layout.ReplicatedShards.Count > 0;
+        var hasSentinels = scope.Rings.Any(ring => ring.HasReplicas);
         SystemUser[] replicationUsers = hasSentinels ? [SystemUser.Replica, SystemUser.Sentinel] : [];
         return PodCredentials.Declare(scope, new CredentialsContent
         {
@@ -22,8 +22,8 @@ internal static class TwemproxyUsers
             UserLines = ServerUsers.LinesOf(auth.Password, previousPassword, declared: null),
             Settings =
             [
-                .. scope.Layout.Rings.Select(
-                    ring => (SettingsKeyOf(ring), LiveSettings.Render(scope, scope.ArgsOf(ring)))),
+                .. scope.Rings.Select(
+                    ring => (SettingsKeyOf(ring), LiveSettings.Render(scope, ring.Args))),
             ],
             SentinelUserLines = hasSentinels
                 ? ServerUsers.LinesOf(auth.Password, previousPassword, declared: null, ofSentinels: true)
@@ -36,7 +36,7 @@ internal static class TwemproxyUsers
     public static PodCredentials ForRing(TwemproxyScope scope, RingLayout ring) =>
         scope.Credentials with { SettingsKey = SettingsKeyOf(ring) };
 
-    private static string SettingsKeyOf(RingLayout ring) => $"{ring.Spec.Name}-{LiveSettings.File}";
+    private static string SettingsKeyOf(RingLayout ring) => $"{ring.Name}-{LiveSettings.File}";
 
     private static ProxyCredentials ForProxies(TwemproxyScope scope, RedisAuth auth)
     {
@@ -46,7 +46,7 @@ internal static class TwemproxyUsers
             var (current, previous) = values;
             return previous.Length == 0 ? current : $"{current}\n{previous}";
         });
-        var tls = ServerTls.Create(scope, args.Tls, [scope.Layout.ServiceName]);
+        var tls = ServerTls.Create(scope, args.Tls, [scope.Name]);
         var needsHaProxy = args.Tls is not null || args.PreviousPassword is not null;
         return new ProxyCredentials(passwords, tls, needsHaProxy);
     }

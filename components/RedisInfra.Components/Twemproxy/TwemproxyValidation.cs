@@ -72,12 +72,12 @@ internal static class TwemproxyValidation
 
     private static string LongestName(string name, TwemproxyServerPoolArgs pool)
     {
-        var workload = TwemproxyLayout.WorkloadName(name, pool.Name);
+        var workload = $"{name}-{pool.Name}";
         if (pool.ReplicasPerShard == 0)
             return workload;
 
         var lastShard = Math.Max(0, pool.Shards - 1);
-        return RedisSentinelLayout.SentinelWorkload($"{workload}-{lastShard}");
+        return RedisSentinelScope.SentinelWorkload($"{workload}-{lastShard}");
     }
 
     private static void CheckPorts(TwemproxyPoolArgs args, Violations violations)

@@ -22,8 +22,8 @@ internal static class ZookeeperActions
 
     private static TopologyArgs Args(ZookeeperScope scope, RedisAuth auth)
     {
-        var servers = scope.Spec.Pods.Select(
-            (pod, ordinal) => new ZookeeperServer(ordinal + 1, $"{pod}.{scope.Spec.ServersName}"));
+        var servers = scope.Pods.Select(
+            (pod, ordinal) => new ZookeeperServer(ordinal + 1, $"{pod}.{scope.NodesName}"));
         var args = TopologyArgs.Create(Output.Create(new EnsembleSpec(scope.Name, [.. servers])), scope);
         args.Password = auth.Password;
         args.Kubernetes = VolumeBuilder.Access(

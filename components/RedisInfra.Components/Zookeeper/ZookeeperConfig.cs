@@ -21,15 +21,15 @@ internal static class ZookeeperConfig
     private const long BytesPerMebibyte = 1024 * 1024;
 
     public static VersionedConfig Create(ZookeeperScope scope) => VersionedConfig.Create(
-        scope, "config", scope.Name, scope.LabelsOf("config"), "zoo.cfg", Render(scope), Scripts);
+        scope, scope.Name, scope.Selector, "zoo.cfg", Render(scope), Scripts);
 
     /// <summary>
     /// The Secret with the declared number of servers. Its name never changes, so that a different number restarts
     /// no pod. It waits for the drain, because agents neither ask nor admit a server with a higher id.
     /// </summary>
     public static PodFiles DeclareSizeSecret(ZookeeperScope scope, Drain drain) => PodFiles.DeclareMutable(
-        scope, "ensemble", new(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
-        new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) }, drain);
+        scope, "ensemble", new(scope.EnsembleName, scope.LabelsOf("ensemble")),
+        new() { [PodLayout.Servers] = scope.Args.Servers.ToString(CultureInfo.InvariantCulture) }, drain);
 
     /// <summary>
     /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data and
@@ -39,11 +39,11 @@ internal static class ZookeeperConfig
     public static PodFiles DeclareFoundedSecret(ZookeeperScope scope, Resource servers)
     {
         // On ephemeral storage, no server has data to wait for after a stop, or after the only pod was replaced.
-        var losesAllPods = scope.Args.Stopped || scope.Spec.Servers == 1;
+        var losesAllPods = scope.Args.Stopped || scope.Args.Servers == 1;
         var startsAnew = losesAllPods && scope.Args.Storage is DataStorage.Ephemeral;
-        var formedSize = startsAnew ? 0 : scope.Spec.Servers;
+        var formedSize = startsAnew ? 0 : scope.Args.Servers;
         return PodFiles.DeclareMutable(
-            scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
+            scope, "founded", new(scope.FoundedName, scope.LabelsOf("ensemble")),
             new() { [PodLayout.Founded] = formedSize.ToString(CultureInfo.InvariantCulture) }, servers);
     }
 
@@ -64,7 +64,7 @@ internal static class ZookeeperConfig
 
     private static Output<string> Render(ZookeeperScope scope)
     {
-        var ours = FixedSettings + ZookeeperTls.Lines(scope.Args.Tls) + (scope.Spec.Metrics ? MetricsLines : "");
+        var ours = FixedSettings + ZookeeperTls.Lines(scope.Args.Tls) + (scope.HasMetrics ? MetricsLines : "");
         // The namespace is known when all inputs are accepted, so refused settings are never rendered.
         return Inputs.Text(scope.Args.Config).After(scope.Namespace)
             .Apply(declared => declared.Length == 0 ? ours : $"{ours}{declared}\n");

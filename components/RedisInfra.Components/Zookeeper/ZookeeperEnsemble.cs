@@ -25,10 +25,12 @@ public sealed class ZookeeperEnsemble : ComponentResource
         : base(Token, name, args, options)
     {
         args = ExistingPassword.Resolve(this, args);
-        var scope = Validate(name, args, options);
+        var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
+        this.Warn(ZookeeperValidation.Warn(name, args));
+        var scope = new ZookeeperScope(args, target);
 
         ZookeeperPreflight.Declare(scope, options);
-        var auth = RedisAuth.Create(scope, args.Password, scope.Spec.AuthSecretName, scope.LabelsOf("auth"));
+        var auth = RedisAuth.Create(scope, args.Password, scope.LabelsOf("auth"));
         var drain = ZookeeperActions.DeclareDrain(scope, auth);
         scope.AgentSecret = AgentFiles.Declare(scope);
         var tls = ZookeeperTls.Create(scope);
@@ -77,30 +79,19 @@ public sealed class ZookeeperEnsemble : ComponentResource
     [Output("namespace")]
     public Output<string> Namespace { get; private set; } = null!;
 
-    private ZookeeperScope Validate(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options)
-    {
-        var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
-        var spec = ZookeeperSpec.From(args.Name ?? name, args);
-        var warnings = ZookeeperValidation.Warn(name, spec);
-        ZookeeperValidation.WarnOfAttacks(args, warnings);
-        this.Warn(warnings);
-        return new ZookeeperScope(this, args, spec, target);
-    }
-
     /// <summary>
     /// The outputs depend on the Service's URN: resources that use them wait for the servers, and previews show them.
     /// </summary>
     private void SetOutputs(ZookeeperScope scope, ServerTls? tls, Resource service)
     {
-        var spec = scope.Spec;
         var port = scope.Ports.ClientPort(ZookeeperServer.ClientPort);
         Namespace = scope.Namespace.After(service.Urn);
-        Host = Namespace.Apply(ns => $"{spec.ServiceName}.{ns}.svc");
+        Host = Namespace.Apply(ns => $"{scope.Name}.{ns}.svc");
         Port = Namespace.Apply(_ => port);
         Endpoint = Host.Apply(host => $"{host}:{port}");
         ConnectionString = scope.Domain.After(service.Urn)
-            .Apply(domain => string.Join(',', spec.Pods.Select(pod => $"{pod}.{domain}:{port}")));
+            .Apply(domain => string.Join(',', scope.Pods.Select(pod => $"{pod}.{domain}:{port}")));
         CaCertificate = ServerTls.CaCertificateOf(tls, Namespace);
-        AuthSecretName = Namespace.Apply(_ => spec.AuthSecretName);
+        AuthSecretName = Namespace.Apply(_ => scope.ObjectName("auth"));
     }
 }

@@ -3,9 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of an ensemble's objects need.</summary>
-internal sealed class ZookeeperScope(
-    ZookeeperEnsemble component, ZookeeperEnsembleArgs args, ZookeeperSpec spec, ComponentTarget target)
-    : ComponentScope(component, spec.Name, target)
+internal sealed class ZookeeperScope(ZookeeperEnsembleArgs args, ComponentTarget target) : ComponentScope(target)
 {
     /// <summary>The last part of the name of the NFS folder with a server's transaction log.</summary>
     public const string LogFolderSuffix = "-log";
@@ -14,24 +12,30 @@ internal sealed class ZookeeperScope(
 
     public override string? AllowDataLoss => Inputs.Joined(Args.AllowDataLoss);
 
-    public ZookeeperSpec Spec { get; } = spec;
+    public override string NodesRole => "servers";
+
+    public IReadOnlyList<string> Pods => Naming.Pods(Name, Args.Servers);
+
+    public DataStorage LogStorage => Args.LogStorage ?? Args.Storage;
+
+    public bool HasMetrics => Args.Metrics || Args.Monitoring is not null;
+
+    /// <summary>The name of the Secret with the declared number of servers.</summary>
+    public string EnsembleName => $"{Name}-ensemble";
+
+    /// <summary>The name of the Secret that marks the ensemble as formed.</summary>
+    public string FoundedName => $"{Name}-founded";
 
     /// <summary>The ports for clients.</summary>
     public ServerPorts Ports => ServerPorts.With(Args.Tls);
 
-    /// <summary>The domain of the servers' DNS names.</summary>
-    public Output<string> Domain => DomainOf(Spec.ServersName);
-
     /// <summary>The volumes of each server, for snapshots and for the transaction log.</summary>
     public IReadOnlyList<ServerVolume> Volumes =>
-        [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, LogFolderSuffix)];
+        [VolumeOf("data", Args.Storage, ""), VolumeOf("log", LogStorage, LogFolderSuffix)];
 
-    public Placement Placement =>
-        new(Args.Pod, Selector, Args.Placement) { NeedsOwnDomain = true };
+    public Placement Placement => PlacementOf(Selector) with { NeedsOwnDomain = true };
 
-    public Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
-
-    public Dictionary<string, string> LabelsOf(string role) => Labels.ForZookeeper(Name, role);
+    public override Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
     private ServerVolume VolumeOf(string name, DataStorage storage, string folderSuffix) =>
         new(storage, LabelsOf(Labels.ZookeeperComponent))

@@ -12,25 +12,11 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class ZookeeperServices
 {
-    /// <summary>
-    /// The headless Service for the servers' DNS names. They resolve before a server is ready, because servers need
-    /// them to find one another.
-    /// </summary>
-    public static Service Servers(ZookeeperScope scope)
-    {
-        List<ServicePortArgs> ports =
-        [
-            ServiceBuilder.Port("client", ZookeeperServer.ClientPort),
-            ServiceBuilder.Port("peer", ZookeeperServer.PeerPort),
-            ServiceBuilder.Port("election", ZookeeperServer.ElectionPort),
-        ];
-        return new Service(
-            scope.ChildName("servers"),
-            ServiceBuilder.Headless(
-                scope.Meta(scope.Spec.ServersName, scope.LabelsOf("servers")), scope.Selector,
-                scope.Args.Service.IpFamilyPolicy, ports),
-            scope.Child());
-    }
+    public static Service Servers(ZookeeperScope scope) => ServiceBuilder.DeclareNodes(
+        scope, scope.Selector, scope.Args.Service.IpFamilyPolicy,
+        ServiceBuilder.Port("client", ZookeeperServer.ClientPort),
+        ServiceBuilder.Port("peer", ZookeeperServer.PeerPort),
+        ServiceBuilder.Port("election", ZookeeperServer.ElectionPort));
 
     /// <summary>
     /// The Service for clients. It depends on the servers, because a Service is only ready when it has an endpoint.
@@ -38,32 +24,31 @@ internal static class ZookeeperServices
     public static Service Client(ZookeeperScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(scope.Spec.ServiceName, scope.LabelsOf("service")), scope.Selector,
+            scope.Args.Service, scope.Meta(scope.Name, scope.LabelsOf("service")), scope.Selector,
             ClientPorts(scope)),
         scope.Child(dependsOn));
 
     /// <summary>Declares a Service for each server, if the arguments ask for such Services.</summary>
     public static void DeclarePerServer(ZookeeperScope scope, Topology topology)
     {
-        if (scope.Spec.ServerServices is not { } type)
+        if (scope.Args.ServerServices is not { } type)
             return;
-        for (var ordinal = 0; ordinal < scope.Spec.Servers; ordinal++)
+        for (var ordinal = 0; ordinal < scope.Args.Servers; ordinal++)
             DeclareForServer(scope, ordinal, type, topology);
     }
 
     public static void DeclarePolicy(ZookeeperScope scope)
     {
-        var spec = scope.Spec;
         var network = new NetworkPolicies(scope);
         network.Declare(
-            "policy", scope.Name, scope.LabelsOf("policy"), scope.Selector,
+            scope.Name, scope.Selector,
             NetworkPolicies.Pods(
                 [scope.Selector], ZookeeperServer.ClientPort, ZookeeperServer.PeerPort,
                 ZookeeperServer.ElectionPort, PodLayout.PeerPort),
             network.Clients(
-                [scope.Args.Service.Type, spec.ServerServices ?? RedisServiceType.ClusterIP],
+                [scope.Args.Service.Type, scope.Args.ServerServices ?? RedisServiceType.ClusterIP],
                 scope.Ports.Open(ZookeeperServer.ClientPort)),
-            network.Metrics(spec.Metrics ? [ZookeeperDefaults.MetricsPort] : []));
+            network.Metrics(scope.HasMetrics ? [ZookeeperDefaults.MetricsPort] : []));
     }
 
     /// <summary>Declares the monitoring. Metrics without monitoring only get the warning about closed ports.</summary>
@@ -78,13 +63,15 @@ internal static class ZookeeperServices
     /// <summary>The servers provide their metrics themselves, without an exporter.</summary>
     private static MonitoringSpec CreateMonitoringSpec(ZookeeperScope scope)
     {
-        var source = new MetricsSource(
-            "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);
+        var source = new MetricsSource("", scope.Selector, ZookeeperDefaults.MetricsPort);
         var watched = new MonitoringSpec(
-            "ZooKeeper", scope.LabelsOf, [source],
-            ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
-            ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)));
-        if (scope.Spec.Storage is DataStorage.Claims || scope.Spec.LogStorage is DataStorage.Claims)
+            [source],
+            ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Servers),
+            ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)))
+        {
+            Product = "ZooKeeper",
+        };
+        if (scope.Args.Storage is DataStorage.Claims || scope.LogStorage is DataStorage.Claims)
             watched = watched.WithVolumes([$"(data|log)-{scope.Name}-[0-9]+"]);
         return scope.Args.Tls?.Issuer is null ? watched : watched.WithCertificate(ServerTls.IssuedName(scope));
     }
@@ -97,8 +84,8 @@ internal static class ZookeeperServices
         var ports = ClientPorts(scope).ToList();
         // If both ports are open, the node port leads to the plain port, which is last in the list: clients still use
         // it.
-        if (!scope.Spec.ServerNodePorts.IsEmpty)
-            ports[^1].NodePort = scope.Spec.ServerNodePorts[ordinal];
+        if (scope.Args.ServerNodePorts.Count > 0)
+            ports[^1].NodePort = scope.Args.ServerNodePorts[ordinal];
         var args = new RedisServiceArgs
         {
             Type = type,
@@ -107,8 +94,8 @@ internal static class ZookeeperServices
         _ = new Service(
             scope.ChildName($"service-{ordinal}"),
             ServiceBuilder.Client(
-                args, scope.Meta(scope.Spec.Pod(ordinal), scope.LabelsOf("service")),
-                ServiceBuilder.SelectPod(scope.Selector, scope.Spec.Pod(ordinal)), ports),
+                args, scope.Meta(scope.Pods[ordinal], scope.LabelsOf("service")),
+                ServiceBuilder.SelectPod(scope.Selector, scope.Pods[ordinal]), ports),
             scope.Child(topology));
     }
 }

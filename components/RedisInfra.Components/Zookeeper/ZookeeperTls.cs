@@ -40,8 +40,7 @@ internal static class ZookeeperTls
     /// <returns>The TLS settings; null without TLS.</returns>
     public static ServerTls? Create(ZookeeperScope scope)
     {
-        var spec = scope.Spec;
-        var tls = ServerTls.Create(scope, scope.Args.Tls, [spec.ServiceName, $"*.{spec.ServersName}"]);
+        var tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Name, $"*.{scope.NodesName}"]);
         if (tls?.OwnCertificate is not { } generated)
             return tls;
         var secret = new Secret(

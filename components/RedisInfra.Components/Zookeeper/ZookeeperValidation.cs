@@ -81,18 +81,18 @@ internal static class ZookeeperValidation
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static Violations Warn(string resourceName, ZookeeperSpec spec)
+    public static Violations Warn(string resourceName, ZookeeperEnsembleArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (spec.Storage is DataStorage.Ephemeral || spec.LogStorage is DataStorage.Ephemeral)
+        if (args.Storage is DataStorage.Ephemeral || args.LogStorage is DataStorage.Ephemeral)
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, spec.Storage is DataStorage.Ephemeral ? "Storage" : "LogStorage",
+                ArgumentErrors.DataOnlyInPods, args.Storage is DataStorage.Ephemeral ? "Storage" : "LogStorage",
                 "The storage is ephemeral.", "All data is lost if a majority of the pods is deleted.",
                 "Use PVCs or NFS.");
         }
 
-        return violations;
+        return WarnOfAttacks(args, violations);
     }
 
     /// <summary>Warns about arguments that open the ensemble to attacks: docs/explanation/security.md.</summary>

@@ -19,7 +19,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         // ZooKeeper only reads the password when it starts. A generated password never changes.
         var passwordRevision = scope.Args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password);
         var set = Describe(scope, config, passwordRevision, tls);
-        var account = PodBuilder.Account(scope, scope.LabelsOf("account"));
+        var account = PodBuilder.Account(scope);
         var exports = scope.Volumes.SelectMany(
             volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
         Resource[] neededByPods = [config.Files, auth.Secret, account, .. exports];
@@ -29,8 +29,6 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         var serverNames = ZookeeperServices.Servers(scope);
         var ensembleSize = ZookeeperConfig.DeclareSizeSecret(scope, drain);
         var statefulSet = set.Declare(drain, [dataCheck, .. neededByPods, serverNames, ensembleSize]);
-        // Three servers lose their majority if two are unavailable.
-        Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
         var rollout = Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], MovedPods.Servers);
         return new ZookeeperWorkload(set, rollout);
     }
@@ -39,10 +37,10 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         ZookeeperScope scope, VersionedConfig config, Output<string>? passwordRevision, ServerTls? tls)
     {
         var args = scope.Args;
-        var founded = new SecretVolumeSourceArgs { SecretName = scope.Spec.FoundedName, Optional = true };
+        var founded = new SecretVolumeSourceArgs { SecretName = scope.FoundedName, Optional = true };
         var pod = new AgentPod(scope, args.EffectiveResources, ServerKind.Zookeeper)
         {
-            Set = (scope.Spec.EnsembleName, scope.Domain),
+            Set = (scope.EnsembleName, scope.Domain),
             Folders = [(PodLayout.Founded, founded, PodLayout.FoundedFolder)],
         };
         var placement = scope.Placement with { RequirableKeys = scope.RequirableKeys?.Members };
@@ -50,11 +48,11 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         spec.Volumes.Add(Access(scope, tls));
         var labels = scope.LabelsOf(Labels.ZookeeperComponent);
         var template = PodBuilder.Template(args, labels, config.Annotations(passwordRevision), spec);
-        return new ServerSet(
-            scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName, scope.Spec.Pods, template)
+        return new ServerSet(scope, "server", scope.Name, scope.Selector, scope.Pods, template)
         {
+            BudgetRole = "budget",
             Volumes = scope.Volumes,
-            HasReplicas = scope.Spec.Servers > 1,
+            HasReplicas = scope.Args.Servers > 1,
         };
     }
 
@@ -62,7 +60,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
     private static VolumeArgs Access(ZookeeperScope scope, ServerTls? tls)
     {
         var password =
-            PodCredentials.Source(Output.Create(scope.Spec.AuthSecretName), [(RedisAuth.Key, PodLayout.Credential)]);
+            PodCredentials.Source(Output.Create(scope.ObjectName("auth")), [(RedisAuth.Key, PodLayout.Credential)]);
         var files =
             new ProjectedVolumeSourceArgs { DefaultMode = PodCredentials.ReadableByGroup, Sources = { password } };
         string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.CaFile];
@@ -96,7 +94,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
         };
         if (scope.Ports.HasTls)
             container.Ports.Add(ContainerBuilder.Port("client-tls", ZookeeperServer.ClientPort + 1));
-        if (scope.Spec.Metrics)
+        if (scope.HasMetrics)
             container.Ports.Add(ContainerBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return container;
     }

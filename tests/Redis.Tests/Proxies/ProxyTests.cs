@@ -226,7 +226,7 @@ public sealed partial class ProxyTests : IAsyncLifetime
 
     /// <summary>nutcracker.yml, with the servers here in the place of the pods.</summary>
     private string Config(TwemproxyPoolArgs args) => Shard().Replace(
-        NutcrackerConfig.Render(TwemproxyLayout.From(TwemproxySpec.From("cache", args)), "shards"),
+        NutcrackerConfig.Render(RingLayout.AllOf("cache", args), "shards"),
         match => $"127.0.0.1:{_servers[(match.Groups[1].Value[0] - '0') % _servers.Count].Port}");
 
     [GeneratedRegex(@"cache-\w+-(\d)\.shards\.:6379")]

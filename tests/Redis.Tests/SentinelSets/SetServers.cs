@@ -61,7 +61,8 @@ internal sealed class SetServers : IAsyncDisposable
     /// <param name="directives">More lines for its configuration.</param>
     public Task StartAsync(LocalPod pod, string directives = "") => pod.CreateAsync(
         directives + (pod.Kind == ServerKind.Member
-            ? SentinelConfigs.Member(new DataStorage.Claims(), Persistence, pod.Values)
+            ? ServerConfig.Render(
+                new DataStorage.Claims(), Persistence, pod.Values, SentinelConfigs.AddReplication)
             : SentinelConfigs.Sentinel(Name, 2, DownAfter, TimeSpan.FromSeconds(20))),
         Deadline);
 

@@ -33,11 +33,11 @@ public sealed class LayoutTests
         var name = new string('a', 48);
         Assert.Empty(RedisClusterValidation.Check(name, new RedisClusterArgs { Shards = 500 }));
         Assert.All(
-            RedisClusterLayout.From(RedisClusterSpec.From(name, new RedisClusterArgs { Shards = 500 })).Workloads,
+            RedisClusterLayout.From(name, new RedisClusterArgs { Shards = 500 }).Workloads,
             workload => Assert.InRange(workload.Name.Length, 1, 52));
     }
 
     private static List<string> Members(RedisClusterArgs args) => [.. RedisClusterLayout
-        .From(RedisClusterSpec.From("cache", args)).Members
+        .From("cache", args).Members
         .Select(member => $"{member.Pod} {member.Shard} {member.Index}")];
 }

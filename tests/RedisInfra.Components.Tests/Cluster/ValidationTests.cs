@@ -134,12 +134,12 @@ public sealed class ValidationTests
         Assert.Equal(
             ["RI2342 Storage"],
             Warnings(new RedisClusterArgs { Storage = new DataStorage.Ephemeral(), ReplicasPerShard = 0 }));
-        Assert.Empty(RedisClusterValidation.Warn("cache", RedisClusterSpec.From("cache", new RedisClusterArgs())));
+        Assert.Empty(RedisClusterValidation.Warn("cache", new RedisClusterArgs()));
     }
 
     private static string[] Warnings(RedisClusterArgs args)
     {
-        var warnings = RedisClusterValidation.Warn("cache", RedisClusterSpec.From("cache", args));
+        var warnings = RedisClusterValidation.Warn("cache", args);
         ServerRules.WarnOfStorage("", args, warnings);
         return warnings.Places();
     }

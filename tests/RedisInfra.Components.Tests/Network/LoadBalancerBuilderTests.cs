@@ -36,7 +36,7 @@ public sealed class LoadBalancerBuilderTests
         };
         var metadata = new ObjectMetaArgs();
 
-        ServiceBuilder.Client(args, metadata, []);
+        ServiceBuilder.Client(args, metadata, selector: [], ports: []);
 
         Assert.Equal(
             "a=b\nnetworking.gke.io/load-balancer-type=Internal",

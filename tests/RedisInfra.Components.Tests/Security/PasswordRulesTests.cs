@@ -20,7 +20,7 @@ public sealed class PasswordRulesTests
         (pool.Password, pool.AllowWeakPasswords) = (password, allows);
         (Violations Errors, Violations Warnings)[] all =
         [
-            (RedisSentinelValidation.Check("a", set), SentinelSecurity.WarnOfAttacks(set, new("a"))),
+            (RedisSentinelValidation.Check("a", set), RedisSentinelValidation.WarnOfAttacks(set, new("a"))),
             (RedisStandaloneValidation.Check("a", server), SecurityWarnings.Check(server, new("a"))),
             (TwemproxyValidation.Check("a", pool), TwemproxyValidation.Warn("a", pool)),
         ];

@@ -103,10 +103,10 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_WhatIsLikelyNotMeant_SaysSo() => Snapshots.CheckText(
         "sentinel-warnings",
-        string.Join('\n', RedisSentinelValidation.Warn("cache", RedisSentinelSpec.From("cache", new RedisSentinelArgs
+        string.Join('\n', RedisSentinelValidation.Warn("cache", new RedisSentinelArgs
         {
             Replicas = 1,
             MinReplicasToWrite = 1,
             Storage = new DataStorage.Ephemeral(),
-        }))));
+        })));
 }

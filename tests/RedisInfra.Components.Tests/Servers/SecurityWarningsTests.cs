@@ -27,7 +27,7 @@ public sealed class SecurityWarningsTests
         Violations[] topologies =
         [
             RedisClusterValidation.WarnOfAttacks(new RedisClusterArgs { Image = Old }, new("cluster")),
-            SentinelSecurity.WarnOfAttacks(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
+            RedisSentinelValidation.WarnOfAttacks(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
             SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
             TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
             ZookeeperValidation.WarnOfAttacks(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
@@ -47,7 +47,7 @@ public sealed class SecurityWarningsTests
     {
         var found = new Violations("cache");
         RedisClusterValidation.WarnOfAttacks(args, found);
-        SentinelSecurity.WarnOfAttacks(new() { Users = args.Users }, found);
+        RedisSentinelValidation.WarnOfAttacks(new() { Users = args.Users }, found);
         ZookeeperValidation.WarnOfAttacks(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
         return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
     }

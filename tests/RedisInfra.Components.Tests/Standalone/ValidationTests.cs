@@ -86,7 +86,7 @@ public sealed class ValidationTests
 
     private static IEnumerable<string> Warnings(RedisStandaloneArgs args)
     {
-        var warnings = RedisStandaloneValidation.Warn("cache", RedisStandaloneSpec.From("cache", args));
+        var warnings = RedisStandaloneValidation.Warn("cache", args);
         ServerRules.WarnOfStorage("", args, warnings);
         return warnings.Select(w => w.ToString());
     }

@@ -118,7 +118,7 @@ public sealed class ZookeeperEnsembleTests
     }
 
     private static IEnumerable<string> Warnings(ZookeeperEnsembleArgs args) =>
-        ZookeeperValidation.Warn("zk", ZookeeperSpec.From("zk", args)).Places();
+        ZookeeperValidation.Warn("zk", args).Places();
 
     private static object? Template(ClusterRun run) =>
         ((IDictionary)run.Mocks.InputsOf("zk-server")["spec"]!)["template"];

@@ -403,6 +403,7 @@ spec:
       - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: assignment, secret: {secretName: cache-folders}}
+      - {name: data, persistentVolumeClaim: {claimName: cache-data}}
       - name: access
         secret:
           defaultMode: 288
@@ -417,7 +418,6 @@ spec:
           - {key: tls.key, path: tls.key}
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
-      - {name: data, persistentVolumeClaim: {claimName: cache-data}}
   updateStrategy: {type: OnDelete}
 ---
 # Volumes cache-volumes
