@@ -81,10 +81,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     public override TimeSpan StopTimeout => AgentTimeouts.ClusterStop;
 
-    protected override string? OtherCopy => _state.OtherCopy;
-
-    protected override string? PeerWithData => _state.PeerWithData;
-
     public override async Task RunAsync() => await await Task.WhenAny(
         ServePeersAsync(_responder.AnswerAsync), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
         new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
@@ -147,11 +143,11 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         // Knowing that another member has the data permits discarding files or killing the server, so that knowledge is
         // only trusted while it is fresh.
         if (decision.Step != ServerStep.CheckFiles)
-            _state = _state with { OtherCopy = null };
+            OtherCopy = null;
         if (decision.Step is not (ServerStep.Prepare or ServerStep.Wait))
             return decision;
 
-        _state = _state with { PeerWithData = null };
+        PeerWithData = null;
         try
         {
             if (server is ServerObservation.Unreachable unreachable && unreachable.For > s_suspectedHang)
@@ -192,7 +188,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var known = _clusterFiles.ReadNodes();
         var answers = await _peers.QueryAsync(
             [.. known.ShardPeers.Select(_clusterFiles.Names.HostOf)], s_answerTimeout);
-        _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
+        OtherCopy = StartPlanner.CopyOf(known, answers);
     }
 
     /// <summary>
@@ -209,11 +205,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = _state with { HasQueriedPeers = hosts.Count > 0 };
         if (isDamaged)
         {
-            _state = _state with
-            {
-                OtherCopy = StartPlanner.CopyOf(input.KnownNodes, answers),
-                PeerWithData = answers.FirstOrDefault(answer => answer.Value.HasData).Key,
-            };
+            OtherCopy = StartPlanner.CopyOf(input.KnownNodes, answers);
+            PeerWithData = answers.FirstOrDefault(answer => answer.Value.HasData).Key;
         }
 
         var next = StartPlanner.Next(input, answers);
@@ -378,11 +371,5 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
         /// <summary>What other agents are told while the server doesn't answer.</summary>
         public ClusterMemberStatus StatusWithoutServer { get; init; } = ClusterMemberStatus.Unknown;
-
-        /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
-        public string? OtherCopy { get; init; }
-
-        /// <inheritdoc cref="ServerSupervisor.PeerWithData"/>
-        public string? PeerWithData { get; init; }
     }
 }

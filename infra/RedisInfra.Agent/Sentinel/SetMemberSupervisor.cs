@@ -72,10 +72,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     public override Task MayStop => _mayStop.Task;
 
-    protected override string? OtherCopy => _state.OtherCopy;
-
-    protected override string? PeerWithData => _state.PeerWithData;
-
     /// <summary>The server may have the fence of the previous agent, for which this agent has no reason yet.</summary>
     private bool IsFenced => _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
 
@@ -144,11 +140,11 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             return ServingInterval;
 
         var set = await ObserveAsync(self, hasNews);
+        OtherCopy = MemberPlanner.CopyOf(self, set);
+        PeerWithData = MemberPlanner.PeerWithData(self, set);
         _state = _state with
         {
             Announced = news,
-            OtherCopy = MemberPlanner.CopyOf(self, set),
-            PeerWithData = MemberPlanner.PeerWithData(self, set),
             MissingQuorum = MemberPlanner.CannotElect(self, set) ? set.DescribeUnreachable() : null,
         };
         WatchPromotion(self, set);
@@ -357,12 +353,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <summary>What the peers were last told; null before the first query.</summary>
         public MemberNews? Announced { get; init; }
-
-        /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
-        public string? OtherCopy { get; init; }
-
-        /// <inheritdoc cref="ServerSupervisor.PeerWithData"/>
-        public string? PeerWithData { get; init; }
 
         /// <inheritdoc cref="HealthReport.MissingQuorum"/>
         public string? MissingQuorum { get; init; }

@@ -99,16 +99,9 @@ internal sealed class LocalServer(ServerFiles files)
     /// <exception cref="RedisConnectionException">The server didn't answer.</exception>
     public async Task<RespValue> SendAsync(params string[] words)
     {
-        var connection = await ConnectAsync();
-        try
-        {
-            return await connection.ExecuteAsync(RespCommand.Create(words));
-        }
-        catch (RedisErrorException refusal) when (refusal.Code == "NOPERM")
-        {
-            await RestoreUserAsync();
-            return await (await ConnectAsync()).ExecuteAsync(RespCommand.Create(words));
-        }
+        var command = RespCommand.Create(words);
+        var reply = (await SendManyAsync([command]))[0];
+        return reply.IsError ? throw new RedisErrorException(command.Name, reply.Text) : reply;
     }
 
     /// <summary>

@@ -56,12 +56,12 @@ internal class ServerSupervisor : RedisSupervisor
     /// Another server that is known to have the data, so that this server's files aren't needed; null if no such server
     /// is known.
     /// </summary>
-    protected virtual string? OtherCopy => null;
+    protected string? OtherCopy { get; set; }
 
     /// <summary>
     /// While the files are damaged: another member of the shard that has any data; null if there is none.
     /// </summary>
-    protected virtual string? PeerWithData => null;
+    protected string? PeerWithData { get; set; }
 
     /// <summary>The server's min-replicas-to-write, when the server last served; null before that.</summary>
     protected int? MinReplicas { get; private set; }

@@ -30,7 +30,7 @@ public sealed class RespConnection : IRedisConnection
     {
         _options = options;
         _stream = stream;
-        _reader = new RespReader(stream, options.Limits, options.Push is not null);
+        _reader = new RespReader(stream, new RespLimits(), options.Push is not null);
     }
 
     /// <summary>What the server is called in messages.</summary>

@@ -32,9 +32,6 @@ public sealed record RespConnectionOptions
     /// <summary>The timeout from sending a command or a pipeline until the last reply. 5 s by default.</summary>
     public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The size limits of a reply.</summary>
-    public RespLimits Limits { get; init; } = new();
-
     /// <summary>
     /// Receives the server's push messages, in order and before the replies that follow them. With a callback, the
     /// connection uses RESP3; with null, it uses RESP2. The callback must not block.

@@ -20,7 +20,7 @@ public static class KeyHash
     {
         RingHash.OneAtATime => OneAtATime(key),
         RingHash.Md5 => BinaryPrimitives.ReadUInt32LittleEndian(MD5.HashData(key)),
-        RingHash.Crc16 => Crc16(key),
+        RingHash.Crc16 => KeySlot.Crc16(key),
         RingHash.Crc32 => (~Crc32(key) >> 16) & 0x7fff,
         RingHash.Crc32a => ~Crc32(key),
         // The lower 32 bits of a 64-bit product depend only on the lower 32 bits of its factors.
@@ -49,14 +49,6 @@ public static class KeyHash
         hash += hash << 3;
         hash ^= hash >> 11;
         return hash + (hash << 15);
-    }
-
-    private static uint Crc16(ReadOnlySpan<byte> key)
-    {
-        uint crc = 0;
-        foreach (var value in key)
-            crc = (crc << 8) ^ KeySlot.Table[(int)(((crc >> 8) ^ value) & 0xff)];
-        return crc;
     }
 
     /// <summary>CRC32 without its last negation.</summary>

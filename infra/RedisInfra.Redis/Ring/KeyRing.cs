@@ -60,16 +60,8 @@ public sealed class KeyRing
     }
 
     /// <summary>The part of a key that is hashed.</summary>
-    private ReadOnlySpan<byte> Tagged(ReadOnlySpan<byte> key)
-    {
-        if (_tag.Length != 2)
-            return key;
-        var open = key.IndexOf(_tag[0]);
-        if (open < 0)
-            return key;
-        var length = key[(open + 1)..].IndexOf(_tag[1]);
-        return length <= 0 ? key : key.Slice(open + 1, length);
-    }
+    private ReadOnlySpan<byte> Tagged(ReadOnlySpan<byte> key) =>
+        _tag is [var opening, var closing] ? KeySlot.HashTag(key, opening, closing) : key;
 
     /// <summary>The first point whose value isn't below the hash; after the last point, the first.</summary>
     private int FirstFrom(uint hash)

@@ -9,34 +9,31 @@ public static class KeySlot
 {
     private static readonly ushort[] s_table = BuildTable();
 
-    /// <summary>CRC16 of each byte, for other implementations.</summary>
-    public static ReadOnlySpan<ushort> Table => s_table;
-
     /// <summary>The slot of a key given as text, encoded as UTF-8.</summary>
     public static int Compute(string key) => Compute(Encoding.UTF8.GetBytes(key));
 
-    public static int Compute(ReadOnlySpan<byte> key) => Crc16(HashTag(key)) & (SlotRange.SlotCount - 1);
+    public static int Compute(ReadOnlySpan<byte> key) => (int)(Crc16(HashTag(key)) % SlotRange.SlotCount);
 
     /// <summary>
     /// The part of a key that is hashed: the text between its first <c>{</c> and the next <c>}</c>, or else the whole
     /// key.
     /// </summary>
-    public static ReadOnlySpan<byte> HashTag(ReadOnlySpan<byte> key)
+    public static ReadOnlySpan<byte> HashTag(ReadOnlySpan<byte> key, byte opening = (byte)'{', byte closing = (byte)'}')
     {
-        var open = key.IndexOf((byte)'{');
+        var open = key.IndexOf(opening);
         if (open < 0)
             return key;
-        var length = key[(open + 1)..].IndexOf((byte)'}');
+        var length = key[(open + 1)..].IndexOf(closing);
         return length <= 0 ? key : key.Slice(open + 1, length);
     }
 
-    /// <summary>CRC16 with the polynomial 0x1021 and the initial value 0.</summary>
-    public static ushort Crc16(ReadOnlySpan<byte> bytes)
+    /// <summary>CRC16 (XMODEM), and above its 16 bits those that were shifted out, which nutcracker keeps.</summary>
+    internal static uint Crc16(ReadOnlySpan<byte> bytes)
     {
-        var crc = 0;
+        uint crc = 0;
         foreach (var value in bytes)
-            crc = ((crc << 8) & 0xFFFF) ^ s_table[((crc >> 8) ^ value) & 0xFF];
-        return (ushort)crc;
+            crc = (crc << 8) ^ s_table[((crc >> 8) ^ value) & 0xFF];
+        return crc;
     }
 
     /// <summary>
