@@ -26,8 +26,7 @@ public sealed class TwemproxyTests
         Assert.IsType<DataStorage.Nfs>(carts.Storage);
         Assert.Equal((AofSync.Always, false), (carts.Persistence.AppendOnly, carts.Persistence.Snapshots));
         Assert.Equal((22122, null, null), (pages.Port, pages.HashTag, pages.Timeout));
-        Assert.Equal(
-            new TwemproxyEjection(5, TimeSpan.FromSeconds(10)), pages.Ejection);
+        Assert.Equal((5, TimeSpan.FromSeconds(10)), (pages.EjectAfterFailures, pages.EjectFor));
     }
 
     [Fact]
@@ -39,7 +38,7 @@ public sealed class TwemproxyTests
         Assert.Equal((22121, 3, TwemproxyHash.Fnv1a64, TwemproxyDistribution.Ketama, "{}"),
             (pool.Port, pool.Shards, pool.Hash, pool.Distribution, pool.HashTag));
         Assert.Equal(TimeSpan.FromMilliseconds(400), pool.Timeout);
-        Assert.Null(pool.Ejection);
+        Assert.Null(pool.EjectAfterFailures);
     }
 
     [Theory]
@@ -64,7 +63,7 @@ public sealed class TwemproxyTests
         var pool = Assert.Single(args.Pools);
         Assert.Equal((4, TwemproxyHash.Fnv1a64, TwemproxyDistribution.Ketama, "{}", 400.0),
             (pool.Shards, pool.Hash, pool.Distribution, pool.HashTag, pool.Timeout!.Value.TotalMilliseconds));
-        Assert.Null(pool.Ejection);
+        Assert.Null(pool.EjectAfterFailures);
         Assert.Equal(2, args.Proxy.Replicas);
         Assert.IsType<DataStorage.Nfs>(pool.Storage);
     }

@@ -11,23 +11,12 @@ namespace RedisInfra.Components;
 /// Declares the backups of a component in two parts. The checks come before the servers. The CronJobs come after the
 /// servers, so the CronJobs always describe the last update that has succeeded.
 /// </summary>
-internal sealed class BackupJobs
+internal sealed class BackupJobs(
+    RedisScope scope, RedisBackupArgs args, BackupPod pod, IReadOnlyList<BackupSource> sources)
 {
     private const int DigestLength = 8;
 
-    private readonly RedisScope _scope;
-    private readonly RedisBackupArgs _args;
-    private readonly BackupPod _pod;
-    private readonly IReadOnlyList<BackupSource> _sources;
     private readonly List<BackupCheck> _checks = [];
-
-    private BackupJobs(RedisScope scope, RedisBackupArgs args, BackupPod pod, IReadOnlyList<BackupSource> sources)
-    {
-        _scope = scope;
-        _args = args;
-        _sources = sources;
-        _pod = pod;
-    }
 
     /// <summary>
     /// Declares the locks of restores and the checks, for which all later children wait. The users, the agent and the
@@ -63,8 +52,8 @@ internal sealed class BackupJobs
     /// <summary>Declares the CronJobs, after all children that are declared so far.</summary>
     public void DeclareCronJobs()
     {
-        Resource[] servers = [.. _scope.Children];
-        foreach (var (source, check) in _sources.Zip(_checks))
+        Resource[] servers = [.. scope.Children];
+        foreach (var (source, check) in sources.Zip(_checks))
         {
             var name = NameOf(source);
             var testName = BackupLayout.TestOf(name);
@@ -72,14 +61,14 @@ internal sealed class BackupJobs
             var settings = Output.Tuple(SettingsOf(source), check.RequiredFingerprint, check.ClusterIdentity).Apply(
                 known => known.Item1 with { RequiredFingerprint = known.Item2, ClusterIdentity = known.Item3 ?? "" });
             DeclareCronJob(
-                name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers, check.FirstBackup);
-            var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
+                name, args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers, check.FirstBackup);
+            var test = Output.Tuple(settings, RestoreSettings.RequestOf(scope, source))
                 .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });
-            DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand, test), servers);
+            DeclareCronJob(testName, args.TestSchedule, JobOf(source, BackupLayout.TestCommand, test), servers);
             // The check reads no snapshots, so it keeps the small size that all settings begin with.
             DeclareCronJob(
-                BackupLayout.HoldCheckOf(name), CronSchedule.HourlyAfter(_args.Schedule),
-                _pod.JobOf(source, BackupLayout.HoldCommand, settings), servers);
+                BackupLayout.HoldCheckOf(name), CronSchedule.HourlyAfter(args.Schedule),
+                pod.JobOf(source, BackupLayout.HoldCommand, settings), servers);
         }
     }
 
@@ -87,16 +76,16 @@ internal sealed class BackupJobs
         (scope.Args.Backups?.To.Folder ?? scope.Name).Apply(path => path + source.Suffix);
 
     /// <summary>The Jobs of the CronJobs depend on the outputs of the check, which a preview may not know.</summary>
-    private void AddCosts(BackupSource source) => _scope.Inventory.Costs.AddJobs(
+    private void AddCosts(BackupSource source) => scope.Inventory.Costs.AddJobs(
         JobOf(source, BackupLayout.RunCommand, SettingsOf(source)),
         JobOf(source, BackupLayout.TestCommand, SettingsOf(source)));
 
     private JobSpecArgs JobOf(BackupSource source, string command, Output<BackupSettings> settings) =>
-        _pod.JobOf(source, command, WithSize(settings, source, command));
+        pod.JobOf(source, command, WithSize(settings, source, command));
 
     /// <summary>Adds the deadline and the disk space that a command needs if all servers are full.</summary>
     private Output<BackupSettings> WithSize(Output<BackupSettings> settings, BackupSource source, string command) =>
-        Output.Tuple(settings, _pod.Limits, source.Server.EffectiveResources.Memory.ToOutput()).Apply(values =>
+        Output.Tuple(settings, pod.Limits, source.Server.EffectiveResources.Memory.ToOutput()).Apply(values =>
         {
             var (known, limits, serverMemory) = values;
             var memory = serverMemory.Bytes * known.CountShards();
@@ -105,15 +94,15 @@ internal sealed class BackupJobs
         });
 
     private FinalBackup FinalBackupOf(BackupSource source) =>
-        new(_scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.LosesDataWhenDeleted);
+        new(scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.LosesDataWhenDeleted);
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {
-        var folder = FolderOf(_scope, source);
-        return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
+        var folder = FolderOf(scope, source);
+        return Output.Tuple(pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
         {
-            Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
-            DropDetection = _args switch
+            Keep = new(args.KeepLast, args.KeepDaily, args.KeepWeekly, args.KeepMonthly),
+            DropDetection = args switch
             {
                 { DetectDrops: false } => DropDetection.None,
                 { SampleKeyNames: false } => DropDetection.Counts,
@@ -124,45 +113,45 @@ internal sealed class BackupJobs
         });
     }
 
-    private string NameOf(BackupSource source) => NameOf(_scope.Name, source.Pool);
+    private string NameOf(BackupSource source) => NameOf(scope.Name, source.Pool);
 
     /// <summary>A check also waits for the checks of the pools before it.</summary>
     private BackupCheck DeclareCheck(BackupSource source)
     {
         // This update creates the PVC of an NFS export, so a preview must not report that PVC as missing.
-        var needs = Output.All(_args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs);
-        var identity = Inputs.Text(_args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength));
+        var needs = Output.All(args.To is RedisBackupTarget.Nfs ? pod.Secrets : pod.Needs);
+        var identity = Inputs.Text(args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength));
         var settings = WithSize(SettingsOf(source), source, BackupLayout.RunCommand);
-        var testMemory = Output.Unsecret(RestoreSettings.TestMemoryOf(_scope, source)
+        var testMemory = Output.Unsecret(RestoreSettings.TestMemoryOf(scope, source)
             .Apply(memory => memory.TemporaryServer.Bytes + memory.TestServerRequest.Bytes));
-        var spec = Output.Tuple(settings, needs, identity, _pod.Limits, testMemory)
+        var spec = Output.Tuple(settings, needs, identity, pod.Limits, testMemory)
             .Apply(values => new BackupCheckSpec(NameOf(source), values.Item1, source.Pods)
             {
                 Needs = values.Item2,
                 Identity = values.Item3,
-                KeyFingerprint = _args.KeyFingerprint,
+                KeyFingerprint = args.KeyFingerprint,
                 Limits = values.Item4,
                 TestMemory = values.Item5,
-                BeforeChanges = _args.BeforeChanges,
+                BeforeChanges = args.BeforeChanges,
                 AllowDataLoss = Inputs.Joined(source.Server.AllowDataLoss),
             });
-        var args = new BackupCheck.Args(spec)
+        var check = new BackupCheck.Args(spec)
         {
-            Kubernetes = _scope.Kubernetes,
-            Job = _pod.JobOf(source, BackupLayout.RunCommand, settings),
+            Kubernetes = scope.Kubernetes,
+            Job = pod.JobOf(source, BackupLayout.RunCommand, settings),
         };
-        return new(_scope.ChildNameFor($"{NameOf(source)}-check"), args, _scope.ChildAfterAll());
+        return new(scope.ChildNameFor($"{NameOf(source)}-check"), check, scope.ChildAfterAll());
     }
 
     private void DeclareCronJob(
         string name, string schedule, JobSpecArgs job, Resource[] dependsOn, Output<string?>? firstBackup = null)
     {
-        var metadata = _scope.Meta(name, _pod.Labels);
+        var metadata = scope.Meta(name, pod.Labels);
         metadata.Annotations.Add(BackupLayout.OverdueAfter, $"{CronSchedule.OverdueSeconds(schedule)}");
         if (firstBackup is not null)
             metadata.Annotations.Add(BackupLayout.FirstBackup, firstBackup.Apply(time => time ?? ""));
         _ = new CronJob(
-            _scope.ChildNameFor(name),
+            scope.ChildNameFor(name),
             new CronJobArgs
             {
                 Metadata = metadata,
@@ -177,11 +166,11 @@ internal sealed class BackupJobs
                     FailedJobsHistoryLimit = 1,
                     JobTemplate = new JobTemplateSpecArgs
                     {
-                        Metadata = new ObjectMetaArgs { Labels = _scope.Args.LabelsWith(Inputs.Map(_pod.Labels)) },
+                        Metadata = new ObjectMetaArgs { Labels = scope.Args.LabelsWith(Inputs.Map(pod.Labels)) },
                         Spec = job,
                     },
                 },
             },
-            _scope.Child(dependsOn));
+            scope.Child(dependsOn));
     }
 }

@@ -19,15 +19,8 @@ internal static partial class BackupRules
     private const int MinMebibytes = 128;
     private const int MinScratchMebibytes = 512;
 
-    /// <param name="args">The arguments; null if no backups are declared.</param>
-    /// <param name="name">The name of the component.</param>
-    /// <param name="violations">Receives the findings.</param>
-    /// <param name="sources">
-    /// The declared redis.conf directives of the component's servers, or of the servers of each pool.
-    /// </param>
     public static void Check(
-        RedisBackupArgs? args, string name, Violations violations,
-        params IEnumerable<(string? Pool, InputMap<string> Config)> sources)
+        RedisBackupArgs? args, string name, IReadOnlyList<IRedisServer> servers, Violations violations)
     {
         if (args is null)
             return;
@@ -40,12 +33,11 @@ internal static partial class BackupRules
         KeyFingerprint(args, violations);
         Jobs("Backups", args, violations);
         Target("Backups.To", args.To, violations);
-        foreach (var (pool, config) in sources)
+        foreach (var server in servers)
         {
-            var longestName = BackupLayout.TestOf(BackupJobs.NameOf(name, pool));
+            var longestName = BackupLayout.TestOf(BackupJobs.NameOf(name, server.PoolName));
             ValueRules.DerivedName("Backups", "CronJob", longestName, MaxCronJobNameLength, violations);
-            var argument = pool is null ? "Config" : $"Pools[\"{pool}\"].Config";
-            violations.Check(config, directives => CheckSyncDelay(argument, directives, violations));
+            violations.Check(server.Config, config => CheckSyncDelay($"{server.Prefix}Config", config, violations));
         }
     }
 

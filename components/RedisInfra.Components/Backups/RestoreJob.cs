@@ -14,8 +14,6 @@ namespace RedisInfra.Components;
 /// </summary>
 internal sealed class RestoreJob
 {
-    private const int DefaultDatabases = 16;
-
     private readonly RedisScope _scope;
     private readonly RedisRestoreArgs _args;
     private readonly BackupSource _source;
@@ -26,7 +24,7 @@ internal sealed class RestoreJob
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared restore.</param>
     /// <param name="source">The servers to fill.</param>
-    public RestoreJob(RedisScope scope, RedisRestoreArgs args, BackupSource source)
+    private RestoreJob(RedisScope scope, RedisRestoreArgs args, BackupSource source)
     {
         _scope = scope;
         _args = args;
@@ -40,7 +38,7 @@ internal sealed class RestoreJob
         Check = new DataImportCheck(scope.ChildNameFor($"{_pod.Name}-check"), checkArgs, scope.ChildAfterAll());
     }
 
-    public Resource Check { get; }
+    private Resource Check { get; }
 
     private Output<RestoreSpec> Spec => Output
         .Tuple(_settings, _pod.Limits, Inputs.OrNull(Inputs.Text(_args.ServerMemory?.AsQuantity())?.ToOutput()))
@@ -66,15 +64,6 @@ internal sealed class RestoreJob
     public static string RoleOf(string? pool) =>
         pool is null ? BackupLayout.RestoreRole : $"{pool}-{BackupLayout.RestoreRole}";
 
-    /// <summary>The number of databases that clients of a deployment can use.</summary>
-    public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config) =>
-        topology switch
-        {
-            BackupTopology.Twemproxy => 1,
-            BackupTopology.Cluster => FindNumber(config, "cluster-databases") ?? 1,
-            _ => FindNumber(config, "databases") ?? DefaultDatabases,
-        };
-
     /// <summary>Declares the Job that fills the servers.</summary>
     /// <param name="servers">The resource after which the servers accept keys.</param>
     /// <param name="alias">
@@ -87,12 +76,6 @@ internal sealed class RestoreJob
         var spec = Output.Tuple(Spec, image).Apply(values => values.Item1 with { ServerImage = values.Item2 });
         var args = CreateArgs(spec, BackupLayout.RestoreCommand, alias);
         return new DataImport(_scope.ChildNameFor(_pod.Name), args, _scope.Child(Check, servers));
-    }
-
-    private static int? FindNumber(ImmutableDictionary<string, string> config, string name)
-    {
-        var directive = config.FirstOrDefault(entry => entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase));
-        return int.TryParse(directive.Value, out var number) ? number : null;
     }
 
     private Output<BackupSettings> CreateSettings()

@@ -13,24 +13,18 @@ internal static class RestoreRules
     private const int MaxJobNameLength = 54;
     private const int MinMebibytes = 64;
 
-    /// <param name="prefix">The text before the argument's name: <c>Pools["alpha"].</c>, or nothing.</param>
-    /// <param name="args">The arguments; null if no restore is declared.</param>
-    /// <param name="name">The name of the component.</param>
-    /// <param name="pool">The name of the pool; null for other topologies.</param>
-    /// <param name="violations">Receives the findings.</param>
-    public static void Check(string prefix, RedisRestoreArgs? args, string name, string? pool, Violations violations)
+    public static void Check(IRedisServer server, string name, Violations violations)
     {
-        if (args is null)
+        if (server.Restore is not { } args)
             return;
-        var field = $"{prefix}Restore";
+        var field = $"{server.Prefix}Restore";
         Source(field, args, violations);
         BackupRules.Jobs(field, args, violations);
         BackupRules.Target($"{field}.From", args.From, violations);
-        if (args.ServerImage is { } image)
-            ValueRules.Image($"{field}.ServerImage", image, violations);
-        if (args.ServerMemory is { } memory)
-            ValueRules.Size($"{field}.ServerMemory", "Redis", MinMebibytes, memory, violations);
-        ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", MaxJobNameLength, violations);
+        ValueRules.Image($"{field}.ServerImage", args.ServerImage, violations);
+        ValueRules.Size($"{field}.ServerMemory", "Redis", MinMebibytes, args.ServerMemory, violations);
+        ValueRules.DerivedName(
+            field, "Job", $"{name}-{RestoreJob.RoleOf(server.PoolName)}", MaxJobNameLength, violations);
     }
 
     private static void Source(string field, RedisRestoreArgs args, Violations violations)

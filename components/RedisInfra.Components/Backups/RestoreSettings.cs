@@ -42,7 +42,7 @@ internal static class RestoreSettings
                     Policy = server.MaxMemoryPolicy.Word(),
                     Config = Render(config, directives),
                     AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
-                    Databases = RestoreJob.DatabasesOf(source.Topology, config.RestartDirectives),
+                    Databases = config.DatabasesIn(source.Topology),
                 };
             });
     }

@@ -32,7 +32,7 @@ public sealed class RedisCluster : RedisComponent
         ClusterPreflight.Declare(scope, options);
         var users = ServerUsers.Create(scope, args);
         var external = ClusterExternal.Create(scope);
-        scope.Credentials = ClusterCredentials.Declare(scope, users, external);
+        scope.Credentials = DeclareCredentials(scope, users, external);
         ClusterServices.DeclarePolicy(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
 
@@ -44,7 +44,8 @@ public sealed class RedisCluster : RedisComponent
         var serving = DeclareTopologyAndService(scope, members, restore);
         var lastStep = takeover.DeclareImportAndAliases(serving)[0];
         backups?.DeclareCronJobs();
-        DeclareMonitoring(scope, members);
+        var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
+        MonitoringWatch.Declare(scope, args.Monitoring, MonitoringSpec.Members(scope, args, pods), members.Rollout);
 
         SetOutputs(scope, users, external, lastStep);
         ClusterChecks.DeclareLast(scope);
@@ -69,6 +70,20 @@ public sealed class RedisCluster : RedisComponent
     [Output("externalConnectionString"), Secret]
     public Output<string?> ExternalConnectionString { get; private set; } = null!;
 
+    private static PodCredentials DeclareCredentials(ClusterScope scope, ServerUsers users, ClusterExternal external)
+    {
+        var args = scope.Args;
+        var replica = args.Engine == RedisEngine.Valkey ? SystemUser.ValkeyClusterReplica : SystemUser.Replica;
+        return PodCredentials.Declare(scope, new CredentialsContent
+        {
+            Pods = Labels.Text(scope.Selector),
+            SystemUsers = [SystemUser.Admin, SystemUser.Provider, replica, .. scope.OptionalUsers],
+            UserLines = users.Lines,
+            Tls = ServerTls.Create(scope, args.Tls, [scope.Name, $"*.{scope.NodesName}"], external.Hosts),
+            ExternalAddresses = external.File,
+        });
+    }
+
     /// <summary>With a restore, the Service comes last, so that no client sees a half-filled cluster.</summary>
     /// <returns>The resource after which clients can use the cluster.</returns>
     private static Resource DeclareTopologyAndService(
@@ -83,17 +98,6 @@ public sealed class RedisCluster : RedisComponent
         var topology = ClusterActions.DeclareTopology(scope, members);
         var restored = restore.DeclareImport(topology);
         return ClusterServices.Client(scope, restored);
-    }
-
-    private static void DeclareMonitoring(ClusterScope scope, ClusterWorkloads members)
-    {
-        var monitored = new MonitoredServers(
-            scope.Layout.Members.Length, IsCluster: true, HasReplicas: scope.Args.ReplicasPerShard > 0,
-            IsPersistent: !scope.Args.Persistence.IsNone);
-        var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
-        var route = Exporter.Route(scope, pods, scope.Domain);
-        var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, pods);
-        MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.Rollout);
     }
 
     private void SetOutputs(ClusterScope scope, ServerUsers users, ClusterExternal external, Resource lastStep)

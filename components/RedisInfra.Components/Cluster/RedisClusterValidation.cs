@@ -40,7 +40,7 @@ internal static class RedisClusterValidation
         }
 
         WarnOfAttacks(args, violations);
-        ServerRules.WarnOfStorage("", args, violations);
+        ServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 

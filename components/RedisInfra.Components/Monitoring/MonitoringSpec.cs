@@ -23,6 +23,15 @@ internal sealed record MonitoringSpec(
         ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored)
             .AddRange(MemoryGuardMonitoring.Panels(name, ns)).AddRange(FailoverMonitoring.Panels(name, ns, monitored)));
 
+    /// <summary>The members of a cluster or a Sentinel set.</summary>
+    public static MonitoringSpec Members(RedisScope scope, IRedisServer server, IReadOnlyList<string> pods)
+    {
+        var monitored = new MonitoredServers(
+            pods.Count, IsCluster: scope is ClusterScope, server.HasReplicas, IsPersistent: !server.Persistence.IsNone);
+        return Servers(scope.Name, monitored, Exporter.Route(scope, pods, scope.Domain))
+            .WithVolumes(MonitoringWatch.DataPvcs(server.Storage, pods));
+    }
+
     /// <summary>Adds the metrics, alerts and panels of other pods of the same component.</summary>
     public MonitoringSpec And(MonitoringSpec other) => this with
     {

@@ -11,26 +11,20 @@ namespace RedisInfra.Components;
 /// <summary>Declares redis_exporter, and the Services, alerts and dashboard for a component's metrics.</summary>
 internal static class MonitoringWatch
 {
-    /// <summary>Declares the monitoring of Redis servers; nothing if monitoring isn't declared.</summary>
-    public static void DeclareForServers(
-        RedisScope scope, MonitoredServers monitored, ExporterRoute route, IReadOnlyList<string> pvcs,
-        params Resource[] dependsOn)
-    {
-        if (scope.Args.Monitoring is { } args)
-            Declare(scope, args, MonitoringSpec.Servers(scope.Name, monitored, route).WithVolumes(pvcs), dependsOn);
-    }
-
     /// <summary>The PVCs that a StatefulSet creates for the data of its pods; none for other storage.</summary>
     public static IReadOnlyList<string> DataPvcs(DataStorage storage, IEnumerable<string> pods) =>
         storage is DataStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
 
     /// <param name="scope">The component's scope.</param>
-    /// <param name="args">The declared monitoring.</param>
+    /// <param name="args">The declared monitoring; null to declare nothing.</param>
     /// <param name="watched">The metrics, alerts and panels.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
-        ComponentScope scope, MonitoringArgs args, MonitoringSpec watched, params Resource[] dependsOn)
+        ComponentScope scope, MonitoringArgs? args, MonitoringSpec watched, params Resource[] dependsOn)
     {
+        if (args is null)
+            return;
+
         new NetworkPolicies(scope).WarnOfClosedMetrics();
         if (scope is RedisScope redisScope)
         {

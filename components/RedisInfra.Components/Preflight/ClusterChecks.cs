@@ -13,26 +13,6 @@ namespace RedisInfra.Components;
 internal static class ClusterChecks
 {
     /// <summary>
-    /// Accepts the arguments of a component, as <see cref="Acceptance.Accept"/> does, and selects its cluster.
-    /// </summary>
-    public static ComponentTarget Accept(
-        this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
-    {
-        if (options?.RetainOnDelete is true)
-        {
-            rules.Add(
-                ArgumentErrors.UnsupportedSetting, argument: null,
-                "The component has the option RetainOnDelete.",
-                cause: "Its resources would inherit the option, so removed shards would keep running.",
-                remedy: "Remove the option. Use Protect to prevent a deletion, and the retention policy Retain to "
-                    + "keep the PVCs after a deletion. See docs/how-to/environments.md#protect-the-data.");
-        }
-
-        var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
-        return new ComponentTarget(component, component.Accept(rules, args.Namespace), access);
-    }
-
-    /// <summary>
     /// Declares the preflight, a marker, and a check that all later children wait for. The marker is an empty ConfigMap
     /// of the Kubernetes provider, and the check proves that the redisinfra provider finds the same ConfigMap, so both
     /// providers use the same Kubernetes cluster.

@@ -14,9 +14,6 @@ internal sealed record CredentialsContent
     /// <summary>The lines of redis.conf for the users of applications.</summary>
     public required Output<string> UserLines { get; init; }
 
-    /// <summary>The servers' settings that change without a restart, by their key in the Secret.</summary>
-    public required IReadOnlyList<(string Key, Output<string> Lines)> Settings { get; init; }
-
     /// <summary>The lines of sentinel.conf for the users of applications; null without Sentinels.</summary>
     public Output<string>? SentinelUserLines { get; init; }
 

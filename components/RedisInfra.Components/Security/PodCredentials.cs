@@ -86,8 +86,8 @@ internal sealed record PodCredentials(
 
         foreach (var user in content.SystemUsers)
             args.Files.Add(user.Task, seed.PasswordOf(user));
-        foreach (var (key, settings) in content.Settings)
-            args.Files.Add(key, settings);
+        foreach (var server in scope.Args.Servers)
+            args.Files.Add(LiveSettings.KeyOf(server), LiveSettings.Render(scope, server));
         args.Files.Add(Deployment, seed.Deployment);
         if (content.ExternalAddresses is { } externalAddresses)
             args.Files.Add(External, externalAddresses);
@@ -190,24 +190,18 @@ internal sealed record PodCredentials(
     private static VolumeArgs SecretVolume(Output<string> secret, IEnumerable<(string Key, string File)> files)
     {
         var source = new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = ReadableByGroup };
-        foreach (var item in Items(files))
-            source.Items.Add(item);
+        source.Items.AddRange(Items(files));
         return new VolumeArgs { Name = Volume, Secret = source };
     }
 
     private static IEnumerable<(string Key, string File)> PasswordFiles(params SystemUser[] users) =>
         users.Select(user => (user.Task, user.Task));
 
-    public static VolumeProjectionArgs Source(Output<string> secret, IEnumerable<(string Key, string File)> files)
-    {
-        var source = new SecretProjectionArgs { Name = secret };
-        foreach (var item in Items(files))
-            source.Items.Add(item);
-        return new VolumeProjectionArgs { Secret = source };
-    }
+    public static VolumeProjectionArgs Source(Output<string> secret, IEnumerable<(string Key, string File)> files) =>
+        new() { Secret = new SecretProjectionArgs { Name = secret, Items = Items(files) } };
 
-    private static IEnumerable<KeyToPathArgs> Items(IEnumerable<(string Key, string File)> files) =>
-        files.Select(file => new KeyToPathArgs { Key = file.Key, Path = file.File });
+    private static KeyToPathArgs[] Items(IEnumerable<(string Key, string File)> files) =>
+        [.. files.Select(file => new KeyToPathArgs { Key = file.Key, Path = file.File })];
 
     /// <summary>Appends a line for each system user that has rules at this kind of server.</summary>
     private static Output<string> WithSystemUsers(

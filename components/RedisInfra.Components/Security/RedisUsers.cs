@@ -8,10 +8,8 @@ namespace RedisInfra.Components;
 
 /// <summary>Declared ACL users. A Secret contains their passwords for applications, with a key for each user.</summary>
 /// <param name="Passwords">The passwords by user, always marked as secret.</param>
-/// <param name="SecretName">The name of the Secret.</param>
 /// <param name="Lines">The lines of redis.conf.</param>
-internal sealed record RedisUsers(
-    ImmutableSortedDictionary<string, Output<string>> Passwords, Output<string> SecretName, Output<string> Lines)
+internal sealed record RedisUsers(ImmutableSortedDictionary<string, Output<string>> Passwords, Output<string> Lines)
 {
     /// <summary>Lets every user hear of a promotion, whichever channels and commands its own rules allow.</summary>
     internal const string RefreshSelector = $"(resetchannels &{PodLayout.RefreshChannel} +subscribe)";
@@ -42,7 +40,7 @@ internal sealed record RedisUsers(
             scope.Child());
         var lines = declared.OrderBy(user => user.Name)
             .Select(user => LineOf(user, passwords[user.Name], ofSentinels));
-        return new RedisUsers(passwords, name, Output.All(lines).Apply(known => string.Concat(known)));
+        return new RedisUsers(passwords, Output.All(lines).Apply(known => string.Concat(known)));
     }
 
     private static Output<string> LineOf(RedisUserArgs user, Output<string> password, bool ofSentinels)

@@ -14,7 +14,7 @@ internal static class RedisSentinelPreflight
         if (args.Pool is { } pool)
         {
             scope.LaterChildrenWaitFor(pool.Drain);
-            scope.RequirableKeys = pool.RequirableKeys;
+            scope.RequirableKeys = pool.Scope.RequirableKeys;
             return;
         }
 

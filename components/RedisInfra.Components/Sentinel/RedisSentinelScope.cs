@@ -9,9 +9,9 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
 {
     public override RedisSentinelArgs Args => args;
 
-    public override Resource TopComponent => Args.Pool?.Component ?? Parent;
+    public override Resource TopComponent => Args.Pool?.Scope.Parent ?? Parent;
 
-    protected override string DeploymentName => Args.Pool?.Name ?? Name;
+    protected override string DeploymentName => Args.Pool?.Scope.Name ?? Name;
 
     public string MasterName => Args.MasterName ?? Name;
 

@@ -74,7 +74,7 @@ internal static class RedisSentinelValidation
         WarnOfAttacks(args, violations);
         // A pool warns once for all of its shards.
         if (args.Pool is null)
-            ServerRules.WarnOfStorage("", args, violations);
+            ServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 

@@ -6,17 +6,8 @@ internal static class SentinelMonitoring
     /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
     public static void Declare(RedisSentinelScope scope, Topology topology)
     {
-        if (scope.Args.Monitoring is { } args)
-            MonitoringWatch.Declare(scope, args, Members(scope).And(Sentinels(scope)), topology);
-    }
-
-    private static MonitoringSpec Members(RedisSentinelScope scope)
-    {
-        var monitored = new MonitoredServers(
-            scope.Args.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Args.Persistence.IsNone);
-        var route = Exporter.Route(scope, scope.MemberPods, scope.Domain);
-        var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, scope.MemberPods);
-        return MonitoringSpec.Servers(scope.Name, monitored, route).WithVolumes(pvcs);
+        var members = MonitoringSpec.Members(scope, scope.Args, scope.MemberPods);
+        MonitoringWatch.Declare(scope, scope.Args.Monitoring, members.And(Sentinels(scope)), topology);
     }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)

@@ -66,8 +66,6 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             scope.Name, scope.ReadName, scope.SentinelName, $"*.{scope.NodesName}",
             $"*.{scope.SentinelNodesName}",
         ];
-        var settings = LiveSettings.Render(scope, scope.Args)
-            .Apply(lines => $"{lines}{WriteFence.ReplicasSetting} {scope.Args.MinReplicasToWrite ?? 0}\n");
         return PodCredentials.Declare(scope, new CredentialsContent
         {
             Pods = Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
@@ -76,7 +74,6 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
                 SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers,
             ],
             UserLines = memberLines,
-            Settings = [(LiveSettings.File, settings)],
             SentinelUserLines = sentinelLines,
             Tls = ServerTls.Create(scope, scope.Args.Tls, services, external.Hosts),
         });

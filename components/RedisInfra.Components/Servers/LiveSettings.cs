@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
@@ -14,6 +15,9 @@ internal static class LiveSettings
 {
     /// <summary>The name of the file.</summary>
     public const string File = "settings";
+
+    /// <summary>The key of the file in the Secret, which all pools of a twemproxy share.</summary>
+    public static string KeyOf(IRedisServer server) => server.PoolName is { } pool ? $"{pool}-{File}" : File;
 
     /// <summary>The lines of the file for a server: a directive and its value.</summary>
     /// <param name="scope">
@@ -35,7 +39,10 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 // In lower case, as Redis reports them, because the agent compares names.
                 .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
-            return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}";
+            var minReplicas = server is RedisSentinelArgs set
+                ? $"{WriteFence.ReplicasSetting} {set.MinReplicasToWrite ?? 0}\n"
+                : "";
+            return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>

@@ -84,10 +84,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public List<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>
-    /// Fills the deployment from a backup, once, before clients are let in. It can also fill only the shards or
-    /// databases that have lost their keys.
-    /// </summary>
+    /// <summary>Fills the deployment from a backup, once, before clients are let in.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }

@@ -18,7 +18,7 @@ internal static class SecurityWarnings
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
     public static Violations Check(RedisServerArgs args, Violations violations, bool checksImage = true)
     {
-        OfConfig("", args, violations);
+        OfConfig(args, violations);
         OfIssuer(args.Tls, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
@@ -32,7 +32,7 @@ internal static class SecurityWarnings
     public static void OfImage(string field, Input<string>? image, Violations violations) =>
         violations.Check(image, name => ImageVersions.Check(field, name, violations));
 
-    public static void OfConfig(string prefix, IRedisServer server, Violations violations) => violations.Check(
+    public static void OfConfig(IRedisServer server, Violations violations) => violations.Check(
         server.Config, config =>
         {
             foreach (var (name, safe, risk) in s_directives)
@@ -40,7 +40,7 @@ internal static class SecurityWarnings
                 if (config.Any(pair => Is(pair.Key, name) && !Is(pair.Value.Trim(' ', '"', '\''), safe)))
                 {
                     violations.Add(
-                        ArgumentErrors.ProtectionDisabled, $"{prefix}Config",
+                        ArgumentErrors.ProtectionDisabled, $"{server.Prefix}Config",
                         $"The directive \"{name}\" turns a protection of Redis off.", risk);
                 }
             }

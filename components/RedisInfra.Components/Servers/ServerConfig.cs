@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Rollout;
@@ -51,6 +52,14 @@ internal sealed record ServerConfigValues(
             entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
         return ConfigText.AmountOf(declared.Value ?? "");
     }
+
+    /// <summary>The number of databases that clients can use.</summary>
+    public int DatabasesIn(BackupTopology topology) => topology switch
+    {
+        BackupTopology.Twemproxy => 1,
+        BackupTopology.Cluster => (int?)AmountOf("cluster-databases") ?? 1,
+        _ => (int?)AmountOf("databases") ?? ServerLimits.UsualDatabases,
+    };
 }
 
 /// <summary>The redis.conf of a server.</summary>

@@ -12,30 +12,41 @@ internal static class ServerRules
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
     public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations violations)
     {
+        CheckPodsAndPasswords(args, name, violations);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
+        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
+        DefaultUser(args, violations);
+        TlsRules.Check(args.Tls, violations);
+        Check(args, args.Image, managed, violations);
+        CheckFeatures(args, name, violations);
+    }
+
+    public static void CheckPodsAndPasswords(RedisComponentArgs args, string name, Violations violations)
+    {
         PodRules.Check(args, violations);
         BindingRules.Check(name, args.Pod, violations);
         Engines.CheckImage(args, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.OfPrevious(args.Password, args.PreviousPassword);
-        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
-        DefaultUser(args, violations);
-        TlsRules.Check(args.Tls, violations);
-        Check("", args, args.Image, managed, violations);
-        MonitoringRules.Check(args.Monitoring, violations);
-        BackupRules.Check(args.Backups, name, violations, (null, args.Config));
-        RestoreRules.Check("", args.Restore, name, pool: null, violations);
-        TakeoverRules.Check(args, name, [args], violations);
     }
 
-    /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>
+    public static void CheckFeatures(RedisComponentArgs args, string name, Violations violations)
+    {
+        MonitoringRules.Check(args.Monitoring, violations);
+        BackupRules.Check(args.Backups, name, args.Servers, violations);
+        foreach (var server in args.Servers)
+            RestoreRules.Check(server, name, violations);
+        TakeoverRules.Check(args, name, violations);
+    }
+
     /// <param name="server">The server's arguments.</param>
     /// <param name="image">The server's image.</param>
     /// <param name="managed">The directives that the component sets itself.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(
-        string prefix, IRedisServer server, Input<string> image, ManagedDirectives managed, Violations violations)
+    public static void Check(IRedisServer server, Input<string> image, ManagedDirectives managed, Violations violations)
     {
+        var prefix = server.Prefix;
         Persistence(prefix, server.Persistence, violations);
         Modules(prefix, server.Modules, image, violations);
         ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, violations);
@@ -90,7 +101,7 @@ internal static class ServerRules
     }
 
     /// <summary>Warns if the volume is too small for the files of a full server. NFS doesn't enforce a size.</summary>
-    public static void WarnOfStorage(string prefix, IRedisServer server, Violations violations)
+    public static void WarnOfStorage(IRedisServer server, Violations violations)
     {
         var writesFiles = !server.Persistence.IsNone || server.HasReplicas;
         if (!writesFiles || server.Storage is DataStorage.Nfs)
@@ -106,7 +117,7 @@ internal static class ServerRules
             if (!Quantity.TryParse(declared, out var size) || files <= size.Bytes)
                 return;
             violations.Add(
-                ArgumentErrors.SmallVolume, $"{prefix}Storage",
+                ArgumentErrors.SmallVolume, $"{server.Prefix}Storage",
                 $"The volume has {Amounts.Bytes(size.Bytes)}, and the files of a server that is full with "
                     + $"{Amounts.Bytes(budget.Data)} of data can take {Amounts.Bytes(files)}.");
         }

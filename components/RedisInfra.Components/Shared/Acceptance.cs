@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components;
@@ -8,18 +9,29 @@ internal static class Acceptance
 {
     /// <summary>
     /// Throws if a rule is broken. Rules on plain values throw at once. Rules on inputs throw before any object is
-    /// created in <paramref name="ns"/>. A null namespace means the namespace of the stack.
+    /// created, because the namespace of the result only becomes known when all inputs are accepted.
     /// </summary>
-    /// <returns>The namespace. It becomes known when all inputs are accepted.</returns>
-    public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string>? ns)
+    public static ComponentTarget Accept(
+        this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
-        var name = StackCluster.NamespaceOf(ns, rules);
+        if (options?.RetainOnDelete is true)
+        {
+            rules.Add(
+                ArgumentErrors.UnsupportedSetting, argument: null,
+                "The component has the option RetainOnDelete.",
+                cause: "Its resources would inherit the option, so removed shards would keep running.",
+                remedy: "Remove the option. Use Protect to prevent a deletion, and the retention policy Retain to "
+                    + "keep the PVCs after a deletion. See docs/how-to/environments.md#protect-the-data.");
+        }
+
+        var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
+        var name = StackCluster.NamespaceOf(args.Namespace, rules);
         var plain = rules.ToList();
         var all = rules.AllAsync();
         // Inputs that are literals, such as "2GB", have been checked by now, so they can be reported together.
         if (plain.Count > 0)
             component.RefuseIfAny(all.IsCompletedSuccessfully ? rules : plain);
-        return Refusal.ThrowOnce(WaitAsync()).Apply(_ => name);
+        return new ComponentTarget(component, Refusal.ThrowOnce(WaitAsync()).Apply(_ => name), access);
 
         async Task<bool> WaitAsync()
         {

@@ -44,6 +44,13 @@ internal static class Inputs
     public static Output<string?> OrNull(Output<string>? value) =>
         value?.Apply(string? (text) => text) ?? Output.Create<string?>(default(string));
 
+    public static Input<string>? Optional(string? text)
+    {
+        if (text is null)
+            return null;
+        return text;
+    }
+
     /// <summary>The value, which also depends on the resources of <paramref name="other"/>.</summary>
     public static Output<T> After<T, TOther>(this Output<T> value, Output<TOther> other) =>
         Output.Tuple(value, other).Apply(pair => pair.Item1);

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// A Kubernetes quantity: bytes (<c>512Mi</c>, <c>1Gi</c>, <c>2G</c>) or cores (<c>250m</c>, <c>1.5</c>). See
 /// resource.Quantity in the Kubernetes API reference.
 /// </summary>
-internal sealed class Quantity
+internal sealed class Quantity(decimal value, string notation)
 {
     private const decimal Kibi = 1024m;
     private const decimal Milli = 1e-3m;
@@ -32,17 +32,9 @@ internal sealed class Quantity
         ["Ei"] = Kibi * Kibi * Kibi * Kibi * Kibi * Kibi,
     };
 
-    private readonly string _text;
-
-    private Quantity(decimal value, string text)
-    {
-        Value = value;
-        _text = text;
-    }
-
     /// <summary>The amount in base units.</summary>
     /// <value>Bytes or cores; fractions of a core are exact.</value>
-    public decimal Value { get; }
+    public decimal Value => value;
 
     /// <summary>The amount in whole bytes, rounded up like in Kubernetes.</summary>
     /// <value>Bytes.</value>
@@ -63,32 +55,21 @@ internal sealed class Quantity
         quantity = null;
         if (string.IsNullOrEmpty(text))
             return false;
-        var digits = 0;
-        while (digits < text.Length && (char.IsAsciiDigit(text[digits]) || text[digits] == '.'))
-            digits++;
-        const NumberStyles plain = NumberStyles.AllowDecimalPoint;
-        if (!decimal.TryParse(text[..digits], plain, CultureInfo.InvariantCulture, out var number))
+        var unit = s_factors.Where(unit => text.EndsWith(unit.Key, StringComparison.Ordinal))
+            .MaxBy(unit => unit.Key.Length);
+        var style = NumberStyles.AllowDecimalPoint | (unit.Key == "" ? NumberStyles.AllowExponent : NumberStyles.None);
+        if (!decimal.TryParse(text[..^unit.Key.Length], style, CultureInfo.InvariantCulture, out var number))
             return false;
-        if (!TryFactor(text[digits..], out var factor))
-            return false;
-        try
-        {
-            quantity = new Quantity(number * factor, text);
-        }
-        catch (OverflowException)
-        {
-            return false;
-        }
 
         // Kubernetes stores 63 bits. Larger values could not be compared with those that the API server reports.
-        if (quantity.Value <= long.MaxValue)
-            return true;
-        quantity = null;
-        return false;
+        if (number > long.MaxValue / unit.Value)
+            return false;
+        quantity = new Quantity(number * unit.Value, text);
+        return true;
     }
 
     /// <summary>The quantity as it was written, which is the notation of Kubernetes.</summary>
-    public override string ToString() => _text;
+    public override string ToString() => notation;
 
     /// <summary>
     /// The shortest notation of the amount, whichever way it was written. Kubernetes and its Pulumi provider regard
@@ -107,24 +88,6 @@ internal sealed class Quantity
             .OrderBy(text => text.Length)
             .ThenBy(text => text, StringComparer.Ordinal)
             .First();
-    }
-
-    private static bool TryFactor(string suffix, out decimal factor)
-    {
-        if (s_factors.TryGetValue(suffix, out factor))
-            return true;
-        if (suffix.Length < 2 || suffix[0] is not ('e' or 'E'))
-            return false;
-        if (!int.TryParse(suffix[1..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var exponent)
-            || exponent is < -9 or > 18)
-        {
-            return false;
-        }
-
-        factor = 1m;
-        for (var i = 0; i < Math.Abs(exponent); i++)
-            factor = exponent > 0 ? factor * 10m : factor / 10m;
-        return true;
     }
 }
 

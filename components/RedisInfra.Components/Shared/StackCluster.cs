@@ -24,8 +24,11 @@ internal static class StackCluster
     public static string? Namespace => Setting("namespace");
 
     /// <summary>The cluster of the default Kubernetes provider.</summary>
-    public static KubernetesAccessArgs Access =>
-        new() { Context = Optional(Context), Kubeconfig = AsSecretIfContent(Optional(Kubeconfig)) };
+    public static KubernetesAccessArgs Access => new()
+    {
+        Context = Inputs.Optional(Context),
+        Kubeconfig = AsSecretIfContent(Inputs.Optional(Kubeconfig)),
+    };
 
     /// <summary>The declared namespace, or else the namespace of the stack.</summary>
     public static Input<string> NamespaceOf(Input<string>? declared, Violations rules)
@@ -108,13 +111,6 @@ internal static class StackCluster
     /// <summary>Whether the value is the YAML or JSON of a kubeconfig, and not its path.</summary>
     private static bool IsContent(string? kubeconfig) =>
         kubeconfig is not null && (kubeconfig.Contains('\n') || kubeconfig.TrimStart().StartsWith('{'));
-
-    private static Input<string>? Optional(string? text)
-    {
-        if (text is null)
-            return null;
-        return text;
-    }
 
     private static string? Setting(string key) =>
         new Config("kubernetes").Get(key) is { Length: > 0 } value ? value : null;

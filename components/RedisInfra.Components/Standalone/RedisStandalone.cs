@@ -64,7 +64,6 @@ public sealed class RedisStandalone : RedisComponent
             Pods = Labels.Text(scope.PodSelector),
             SystemUsers = [SystemUser.Admin, .. scope.OptionalUsers],
             UserLines = users.Lines,
-            Settings = [(LiveSettings.File, LiveSettings.Render(scope, scope.Args))],
             Tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Name, $"*.{scope.NodesName}"]),
         });
 
@@ -73,6 +72,7 @@ public sealed class RedisStandalone : RedisComponent
         var monitored = new MonitoredServers(
             Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Args.Persistence.IsNone);
         string[] pvcs = scope.Args.Storage is DataStorage.Claims ? [scope.PvcName] : [];
-        MonitoringWatch.DeclareForServers(scope, monitored, Exporter.Route(scope, scope.Host), pvcs, server);
+        var watched = MonitoringSpec.Servers(scope.Name, monitored, Exporter.Route(scope, scope.Host));
+        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched.WithVolumes(pvcs), server);
     }
 }

@@ -62,7 +62,7 @@ internal static class RedisStandaloneValidation
         }
 
         SecurityWarnings.Check(args, violations);
-        ServerRules.WarnOfStorage("", args, violations);
+        ServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 }

@@ -10,12 +10,7 @@ internal static class TakeoverRules
     private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(60);
 
-    /// <param name="args">The arguments of the component.</param>
-    /// <param name="name">The name of the component.</param>
-    /// <param name="servers">The arguments of its servers: a single entry, or an entry for each pool.</param>
-    /// <param name="violations">Receives the findings.</param>
-    public static void Check(
-        RedisComponentArgs args, string name, IReadOnlyList<IRedisServer> servers, Violations violations)
+    public static void Check(RedisComponentArgs args, string name, Violations violations)
     {
         foreach (var alias in args.ServiceAliases)
             CheckAlias(alias, name, violations);
@@ -33,10 +28,10 @@ internal static class TakeoverRules
         violations.RequireRange(
             "Takeover.MaxPause", source.MaxPause, s_minPause, s_maxPause,
             "The pause must be shorter than the timeout of the clients.");
-        if (servers is not [{ Restore: null }])
+        if (args.Servers is not [{ Restore: null }])
         {
             violations.AddConflict(
-                "Takeover", servers.Count > 1 ? "there are several pools" : "a restore is declared",
+                "Takeover", args.Servers.Count > 1 ? "there are several pools" : "a restore is declared",
                 "A takeover fills a whole deployment.",
                 "Declare only one of the two. More pools can follow afterwards.");
         }

@@ -10,19 +10,10 @@ namespace RedisInfra.Components;
 /// Declares the takeover and the aliases of a component. The check comes before the servers. The takeover comes when
 /// everything else works, and before the outputs that let new clients in.
 /// </summary>
-internal sealed class TakeoverSteps
+internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destination)
 {
     private static readonly Version s_firstRedisWithFieldExpiry = new(7, 4);
     private static readonly Version s_firstValkeyWithFieldExpiry = new(9, 0);
-
-    private readonly RedisScope _scope;
-    private readonly TakeoverDestination _destination;
-
-    private TakeoverSteps(RedisScope scope, TakeoverDestination destination)
-    {
-        _scope = scope;
-        _destination = destination;
-    }
 
     /// <summary>
     /// Declares the check, if a takeover is declared. It waits for all earlier children, and later ones wait for it.
@@ -67,49 +58,49 @@ internal sealed class TakeoverSteps
     /// <returns>The last resources of the component, including the takeover and the aliases.</returns>
     public Resource[] DeclareImportAndAliases(params Resource[] lastSteps)
     {
-        if (_scope.Args.Takeover is { } source)
-            lastSteps = [new DataImport(_scope.ChildName("takeover"), ImportArgs(source), _scope.ChildAfterAll())];
-        if (_scope.Aliases.Count == 0)
+        if (scope.Args.Takeover is { } source)
+            lastSteps = [new DataImport(scope.ChildName("takeover"), ImportArgs(source), scope.ChildAfterAll())];
+        if (scope.Aliases.Count == 0)
             return lastSteps;
 
         // A rehearsal switches nothing, and an alias in another namespace is only a DNS name without endpoints.
-        var isRehearsal = _scope.Args.Takeover is { Rehearse: true };
-        foreach (var alias in _scope.Aliases.Where(alias => !isRehearsal && !alias.Contains('/')))
-            _scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
+        var isRehearsal = scope.Args.Takeover is { Rehearse: true };
+        foreach (var alias in scope.Aliases.Where(alias => !isRehearsal && !alias.Contains('/')))
+            scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
 
-        var routes = Routes().Apply(declared => declared with { AllowDataLoss = _scope.AllowDataLoss });
-        var args = new SpecArgs<AliasRoutes>(routes) { Kubernetes = _scope.Kubernetes };
-        return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(lastSteps))];
+        var routes = Routes().Apply(declared => declared with { AllowDataLoss = scope.AllowDataLoss });
+        var args = new SpecArgs<AliasRoutes>(routes) { Kubernetes = scope.Kubernetes };
+        return [new Aliases(scope.ChildName("aliases"), args, scope.Child(lastSteps))];
     }
 
     private DataImport.Args ImportArgs(RedisTakeoverArgs source)
     {
-        var component = _scope.Args;
+        var component = scope.Args;
         var spec = Output.Tuple(Request(source), Routes()).Apply(parts => new TakeoverSpec(parts.Item1, parts.Item2));
         var args = DataImport.Args.Create(TakeoverSpec.Kind, spec);
-        args.Kubernetes = _scope.Kubernetes;
+        args.Kubernetes = scope.Kubernetes;
         args.Password = AsSecret(source.Password ?? component.Password);
         args.SentinelPassword = AsSecret(source.SentinelPassword);
         args.OwnPasswords = AsSecretList(component.Password, component.PreviousPassword);
-        args.OwnSentinelPasswords = AsSecretList(_destination.SentinelPassword);
+        args.OwnSentinelPasswords = AsSecretList(destination.SentinelPassword);
         return args;
     }
 
     private Output<AliasRoutes> Routes() => Output
-        .Tuple(_scope.Namespace, _scope.Args.ClusterDomain.ToOutput())
+        .Tuple(scope.Namespace, scope.Args.ClusterDomain.ToOutput())
         .Apply(values =>
         {
             var (ns, clusterDomain) = values;
             return new AliasRoutes(
-                _scope.Aliases, ns, clusterDomain, _destination.WriteRoute, _destination.SentinelRoute)
+                scope.Aliases, ns, clusterDomain, destination.WriteRoute, destination.SentinelRoute)
             {
-                IsRehearsal = _scope.Args.Takeover is { Rehearse: true },
+                IsRehearsal = scope.Args.Takeover is { Rehearse: true },
             };
         });
 
     private Output<TakeoverRequest> Request(RedisTakeoverArgs source) => Output
         .Tuple(
-            source.Namespace?.ToOutput() ?? _scope.Namespace, Inputs.OrNull(source.Service?.ToOutput()),
+            source.Namespace?.ToOutput() ?? scope.Namespace, Inputs.OrNull(source.Service?.ToOutput()),
             source.Nodes.ToOutput(), Inputs.OrNull(source.User?.ToOutput()),
             Inputs.OrNull(source.TlsSecretName?.ToOutput()), Target())
         .Apply(values =>
@@ -129,7 +120,7 @@ internal sealed class TakeoverSteps
                 Rehearse = source.Rehearse,
                 WritersStopped = source.WritersStopped,
                 AllowClientChanges = source.AllowClientChanges,
-                AllowDataLoss = _scope.AllowDataLoss ?? "",
+                AllowDataLoss = scope.AllowDataLoss ?? "",
                 MaxPause = source.MaxPause,
                 Target = target,
             };
@@ -137,12 +128,12 @@ internal sealed class TakeoverSteps
 
     private Output<TakeoverTarget> Target()
     {
-        var server = _destination.Server;
-        var config = ServerConfig.ValuesOf(_scope.Namespace, server);
-        var target = Output.Tuple(config, _scope.Args.Image.ToOutput())
+        var server = destination.Server;
+        var config = ServerConfig.ValuesOf(scope.Namespace, server);
+        var target = Output.Tuple(config, scope.Args.Image.ToOutput())
             .Apply(values => Target(config: values.Item1, image: values.Item2));
-        var admission = new NetworkPolicies(_scope).DescribeClients(_destination.WriteServiceTypes);
-        var permissions = _scope.Args is RedisServerArgs args
+        var admission = new NetworkPolicies(scope).DescribeClients(destination.WriteServiceTypes);
+        var permissions = scope.Args is RedisServerArgs args
             ? ServerUsers.DescribePermissions(args)
             : Output.Create(new Dictionary<string, CommandRules>());
         return Output.Tuple(target, admission, permissions)
@@ -151,27 +142,27 @@ internal sealed class TakeoverSteps
 
     private TakeoverTarget Target(ServerConfigValues config, string image)
     {
-        var args = _scope.Args;
+        var args = scope.Args;
         var version = ImageVersions.VersionOf(image);
         var isValkey = args.Engine == RedisEngine.Valkey;
         var firstWithFieldExpiry = isValkey ? s_firstValkeyWithFieldExpiry : s_firstRedisWithFieldExpiry;
         var users = args is RedisServerArgs serverArgs ? serverArgs.Users : [];
         return new TakeoverTarget
         {
-            Name = _scope.Subject,
-            Deployment = _scope.Name,
-            Topology = _destination.Topology,
-            ReplicasPerShard = _destination.ReplicasPerShard,
-            Memory = config.Budget.Data * _destination.Shards,
-            Databases = RestoreJob.DatabasesOf(_destination.Topology, config.RestartDirectives),
-            Policy = _destination.Server.MaxMemoryPolicy.Word(),
-            Modules = [.. _destination.Server.Modules.Select(module => module.Name)],
+            Name = scope.Subject,
+            Deployment = scope.Name,
+            Topology = destination.Topology,
+            ReplicasPerShard = destination.ReplicasPerShard,
+            Memory = config.Budget.Data * destination.Shards,
+            Databases = config.DatabasesIn(destination.Topology),
+            Policy = destination.Server.MaxMemoryPolicy.Word(),
+            Modules = [.. destination.Server.Modules.Select(module => module.Name)],
             MayHaveOtherTypes = version is null || (!isValkey && version.Major >= 8),
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
             HasOwnCa = args.Tls is { SecretName: null, Issuer: null },
-            MasterName = _destination.MasterName,
+            MasterName = destination.MasterName,
             Users = [.. users.Select(user => user.Name)],
-            SentinelUsers = [.. _destination.SentinelUsers.Select(user => user.Name)],
+            SentinelUsers = [.. destination.SentinelUsers.Select(user => user.Name)],
             HasDefaultUser = args is not RedisServerArgs { DefaultUser: false },
         };
     }

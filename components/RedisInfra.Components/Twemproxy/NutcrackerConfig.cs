@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using RedisInfra.Contract.Twemproxy;
+using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
 
@@ -30,14 +31,14 @@ internal static class NutcrackerConfig
         Line("hash", NutcrackerNames.NameOf(pool.Hash));
         if (pool.HashTag is { } tag)
             Line("hash_tag", RingFenceText.Quoted(tag));
-        Line("distribution", NutcrackerNames.NameOf(pool.Distribution));
+        Line("distribution", RingNames.NameOf(NutcrackerNames.ToModel(pool.Distribution)));
         if (pool.Timeout is { } timeout)
             Line("timeout", Number((long)timeout.TotalMilliseconds));
-        Line("auto_eject_hosts", pool.Ejection is null ? "false" : "true");
-        if (pool.Ejection is { } ejection)
+        Line("auto_eject_hosts", pool.EjectAfterFailures is null ? "false" : "true");
+        if (pool.EjectAfterFailures is { } failures)
         {
-            Line("server_failure_limit", Number(ejection.FailureLimit));
-            Line("server_retry_timeout", Number((long)ejection.RetryTimeout.TotalMilliseconds));
+            Line("server_failure_limit", Number(failures));
+            Line("server_retry_timeout", Number((long)pool.EjectFor.TotalMilliseconds));
         }
 
         Line("preconnect", pool.Preconnect ? "true" : "false");

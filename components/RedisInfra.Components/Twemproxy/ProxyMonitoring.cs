@@ -12,14 +12,11 @@ internal static class ProxyMonitoring
     /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
     public static void Declare(TwemproxyScope scope, Resource proxies)
     {
-        if (scope.Args.Monitoring is not { } args)
-            return;
-
         var ringsWithoutReplicas = scope.Rings.Where(ring => !ring.HasReplicas).ToList();
         var watched = Proxies(scope);
         if (ringsWithoutReplicas.Count > 0)
             watched = Shards(scope, ringsWithoutReplicas).And(watched);
-        MonitoringWatch.Declare(scope, args, watched, proxies);
+        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched, proxies);
     }
 
     private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)
@@ -36,7 +33,7 @@ internal static class ProxyMonitoring
     private static MonitoringSpec Proxies(TwemproxyScope scope)
     {
         var source = new MetricsSource("proxy", scope.ProxySelector, PodLayout.ProbePort);
-        var ejects = scope.Rings.Any(ring => ring.Args.Ejection is not null);
+        var ejects = scope.Rings.Any(ring => ring.Args.EjectAfterFailures is not null);
         return new MonitoringSpec(
             [source],
             ns => TwemproxyAlerts.Create(

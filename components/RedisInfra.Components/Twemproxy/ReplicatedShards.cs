@@ -37,9 +37,7 @@ internal static class ReplicatedShards
     {
         var args = ArgsOf(ring.Args);
         args.Name = shard.Pod;
-        args.Pool = new EnclosingPool(
-            scope.Parent, scope.Name, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
-            scope.ProxySelector, scope.RequirableKeys);
+        args.Pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring));
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;

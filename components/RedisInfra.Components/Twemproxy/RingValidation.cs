@@ -50,7 +50,7 @@ internal static class RingValidation
         }
 
         CheckTimes(prefix, pool, violations);
-        ServerRules.Check(prefix, pool, image, s_managed, violations);
+        ServerRules.Check(pool, image, s_managed, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
@@ -58,11 +58,11 @@ internal static class RingValidation
     {
         var prefix = Prefix(pool.Name);
         var keepsData = pool.Storage is not DataStorage.Ephemeral && !pool.Persistence.IsNone;
-        ServerRules.WarnOfStorage(prefix, pool, violations);
+        ServerRules.WarnOfStorage(pool, violations);
         if (pool.Timeout is null)
             violations.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");
 
-        if (pool.Ejection is not null && keepsData)
+        if (pool.EjectAfterFailures is not null && keepsData)
             violations.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
 
         if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
@@ -95,11 +95,11 @@ internal static class RingValidation
                 "With a timeout of 0, all requests fail, and clients don't wait longer than a minute.");
         }
 
-        if (pool.Ejection is not { } ejection)
+        if (pool.EjectAfterFailures is not { } failures)
             return;
-        violations.RequireRange($"{prefix}EjectAfterFailures", ejection.FailureLimit, 1, 1000);
+        violations.RequireRange($"{prefix}EjectAfterFailures", failures, 1, 1000);
         violations.RequireRange(
-            $"{prefix}EjectFor", ejection.RetryTimeout, TwemproxyDefaults.MinRetryTimeout,
+            $"{prefix}EjectFor", pool.EjectFor, TwemproxyDefaults.MinRetryTimeout,
             TwemproxyDefaults.MaxRetryTimeout);
     }
 }

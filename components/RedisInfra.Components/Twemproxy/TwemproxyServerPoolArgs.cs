@@ -85,8 +85,6 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public TimeSpan EjectFor { get; set; } = TimeSpan.FromSeconds(30);
 
-    internal TwemproxyEjection? Ejection => EjectAfterFailures is { } failures ? new(failures, EjectFor) : null;
-
     /// <summary>Whether proxies connect to all shards when they start, instead of with the first request.</summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Restart)]
@@ -151,10 +149,7 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public List<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>
-    /// Fills the pool from a backup, once, before clients are let in. It can also fill only the shards that have lost
-    /// their keys.
-    /// </summary>
+    /// <summary>Fills the pool from a backup, once, before clients are let in.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }

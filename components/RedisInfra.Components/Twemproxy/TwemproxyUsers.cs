@@ -20,11 +20,6 @@ internal static class TwemproxyUsers
             SystemUsers =
                 [SystemUser.Admin, SystemUser.Provider, SystemUser.Proxy, .. replicationUsers, .. scope.OptionalUsers],
             UserLines = ServerUsers.LinesOf(auth.Password, previousPassword, declared: null),
-            Settings =
-            [
-                .. scope.Rings.Select(
-                    ring => (SettingsKeyOf(ring), LiveSettings.Render(scope, ring.Args))),
-            ],
             SentinelUserLines = hasSentinels
                 ? ServerUsers.LinesOf(auth.Password, previousPassword, declared: null, ofSentinels: true)
                 : null,
@@ -34,9 +29,7 @@ internal static class TwemproxyUsers
 
     /// <summary>The credentials with the settings of a ring's servers.</summary>
     public static PodCredentials ForRing(TwemproxyScope scope, RingLayout ring) =>
-        scope.Credentials with { SettingsKey = SettingsKeyOf(ring) };
-
-    private static string SettingsKeyOf(RingLayout ring) => $"{ring.Name}-{LiveSettings.File}";
+        scope.Credentials with { SettingsKey = LiveSettings.KeyOf(ring.Args) };
 
     private static ProxyCredentials ForProxies(TwemproxyScope scope, RedisAuth auth)
     {

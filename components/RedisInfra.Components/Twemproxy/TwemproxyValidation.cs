@@ -20,12 +20,7 @@ internal static class TwemproxyValidation
         violations.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
         CheckPorts(args, violations);
         CheckProxy(args.Proxy, violations);
-        PodRules.Check(args, violations);
-        BindingRules.Check(name, args.Pod, violations);
-        Engines.CheckImage(args, violations);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
-        passwords.OfDefaultUser("Password", args.Password);
-        passwords.OfPrevious(args.Password, args.PreviousPassword);
+        ServerRules.CheckPodsAndPasswords(args, name, violations);
         TlsRules.Check(args.Tls, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)
@@ -35,11 +30,7 @@ internal static class TwemproxyValidation
                 "Remove `Service.NodePort`, and Kubernetes chooses a port for each pool.");
         }
 
-        MonitoringRules.Check(args.Monitoring, violations);
-        BackupRules.Check(args.Backups, name, violations, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
-        foreach (var pool in args.Pools)
-            RestoreRules.Check(RingValidation.Prefix(pool.Name), pool.Restore, name, pool.Name, violations);
-        TakeoverRules.Check(args, name, args.Pools, violations);
+        ServerRules.CheckFeatures(args, name, violations);
         return violations;
     }
 
@@ -52,7 +43,7 @@ internal static class TwemproxyValidation
             RingValidation.Warn(pool, violations);
             // Shards with replicas are components that show their own warnings.
             if (pool.ReplicasPerShard == 0)
-                SecurityWarnings.OfConfig(RingValidation.Prefix(pool.Name), pool, violations);
+                SecurityWarnings.OfConfig(pool, violations);
         }
 
         new PasswordRules(args.AllowWeakPasswords, violations).WarnOfServers(args.Password, args.PreviousPassword);

@@ -138,7 +138,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
         if (KubernetesReader.Reads(type))
-            return new KubernetesReader(ReadSimple, ReadInput).Read(type, group, key);
+            return new KubernetesReader(s_values, ReadInput).Read(type, group, key);
         if (argument.IsDefined(typeof(AmountAttribute)))
             return group.Amount(key) is { } amount ? (Input<string>)amount : null;
 
@@ -169,12 +169,6 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return Create(type, group.Group(key), name);
         Fill(given, group.Group(key), name + ".");
         return given;
-    }
-
-    private bool ReadSimple(Type type, ObjectReader group, string key, out object? value)
-    {
-        value = s_values.GetValueOrDefault(type)?.Invoke(group, key);
-        return s_values.ContainsKey(type);
     }
 
     private object? Choice(Type type, ObjectReader group, string key)

@@ -70,7 +70,7 @@ internal static class Keys
     public static IReadOnlyList<(string Word, object Value)> WordsOf(Type choice)
     {
         if (choice == typeof(TwemproxyHash))
-            return [.. NutcrackerNames.Hashes.Select(hash => (hash.Word, (object)hash.Value))];
+            return [.. Enum.GetValues<TwemproxyHash>().Select(hash => (NutcrackerNames.NameOf(hash), (object)hash))];
         if (choice == typeof(RedisMaxMemoryPolicy))
             return [.. Enum.GetValues<RedisMaxMemoryPolicy>().Select(policy => (policy.Word(), (object)policy))];
         if (choice == typeof(AofSync))

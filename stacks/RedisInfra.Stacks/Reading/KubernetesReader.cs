@@ -10,10 +10,9 @@ namespace RedisInfra.Stacks.Reading;
 /// </param>
 /// <param name="readInput">As <see cref="DeploymentReader.ReadInput"/>.</param>
 internal sealed class KubernetesReader(
-    KubernetesReader.ReadSimple readSimple, Func<string, Type, Func<object?>, object?> readInput)
+    Dictionary<Type, Func<ObjectReader, string, object?>> readSimple,
+    Func<string, Type, Func<object?>, object?> readInput)
 {
-    public delegate bool ReadSimple(Type type, ObjectReader group, string key, out object? value);
-
     /// <summary>Whether the type is a type of the Kubernetes provider, or a list or input of such a type.</summary>
     public static bool Reads(Type type) => (type.GenericTypeArguments.FirstOrDefault() ?? type).Namespace!
         .StartsWith("Pulumi.Kubernetes.", StringComparison.Ordinal);
@@ -23,8 +22,8 @@ internal sealed class KubernetesReader(
     {
         if (!group.Has(key))
             return null;
-        if (readSimple(type, group, key, out var simple))
-            return simple;
+        if (readSimple.TryGetValue(type, out var read))
+            return read(group, key);
         var item = type.GenericTypeArguments.FirstOrDefault();
         var value = item switch
         {

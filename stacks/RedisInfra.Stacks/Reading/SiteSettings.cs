@@ -26,7 +26,7 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
     /// <summary>
     /// The value of an argument that a deployment doesn't set; null if the component's default applies.
     /// </summary>
-    public Input<string>? ValueOf(object args, string argument) => Optional(
+    public Input<string>? ValueOf(object args, string argument) => Inputs.Optional(
         (argument, args) switch
         {
             ("Image", RedisSentinelProxyArgs) => Images["haproxy"],
@@ -41,11 +41,4 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
             ("Namespace", ComponentArgs) => Namespace,
             _ => null,
         });
-
-    private static Input<string>? Optional(string? text)
-    {
-        if (text is null)
-            return null;
-        return text;
-    }
 }

@@ -137,10 +137,5 @@ public sealed class ValidationTests
         Assert.Empty(RedisClusterValidation.Warn("cache", new RedisClusterArgs()));
     }
 
-    private static string[] Warnings(RedisClusterArgs args)
-    {
-        var warnings = RedisClusterValidation.Warn("cache", args);
-        ServerRules.WarnOfStorage("", args, warnings);
-        return warnings.Places();
-    }
+    private static string[] Warnings(RedisClusterArgs args) => RedisClusterValidation.Warn("cache", args).Places();
 }

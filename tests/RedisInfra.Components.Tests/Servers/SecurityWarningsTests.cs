@@ -27,7 +27,8 @@ public sealed class SecurityWarningsTests
         Violations[] topologies =
         [
             RedisClusterValidation.WarnOfAttacks(new RedisClusterArgs { Image = Old }, new("cluster")),
-            RedisSentinelValidation.WarnOfAttacks(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
+            RedisSentinelValidation.WarnOfAttacks(
+                new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
             SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
             TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
             ZookeeperValidation.WarnOfAttacks(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),

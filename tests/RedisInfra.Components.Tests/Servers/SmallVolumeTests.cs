@@ -24,7 +24,7 @@ public sealed class SmallVolumeTests
             Resources = new() { Memory = $"{gibibytes}Gi" },
         };
         var warnings = new Violations("cache");
-        ServerRules.WarnOfStorage("", args, warnings);
+        ServerRules.WarnOfStorage(args, warnings);
         return await warnings.AllAsync() is [{ Code: "RI2253" }];
     }
 }

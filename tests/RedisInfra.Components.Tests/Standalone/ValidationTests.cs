@@ -84,10 +84,6 @@ public sealed class ValidationTests
         Assert.All(run.Mocks.Requests, request => Assert.Equal(RedisStandalone.Token, request.Type));
     }
 
-    private static IEnumerable<string> Warnings(RedisStandaloneArgs args)
-    {
-        var warnings = RedisStandaloneValidation.Warn("cache", args);
-        ServerRules.WarnOfStorage("", args, warnings);
-        return warnings.Select(w => w.ToString());
-    }
+    private static IEnumerable<string> Warnings(RedisStandaloneArgs args) =>
+        RedisStandaloneValidation.Warn("cache", args).Select(w => w.ToString());
 }
