@@ -71,3 +71,43 @@ public sealed class RedisClusterArgs : RedisServerArgs
 
     private int DefaultShardsAtOnce => ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10);
 }
+
+/// <summary>What the shards of a <see cref="RedisCluster"/> have in equal parts.</summary>
+public enum RedisBalance
+{
+    /// <summary>
+    /// All shards own the same number of slots, plus or minus 1. When shards are added or removed, the slots that move
+    /// are chosen by their bytes.
+    /// </summary>
+    Slots,
+
+    /// <summary>
+    /// All shards hold about the same amount of data. Shards may own different numbers of slots, and every update
+    /// corrects an imbalance of over 10 %.
+    /// </summary>
+    Bytes,
+}
+
+/// <summary>The kind of address in redirects to clients (<c>cluster-preferred-endpoint-type</c>).</summary>
+public enum RedisEndpointType
+{
+    /// <summary>The IP of a Service for each member. It stays the same when the pod is replaced.</summary>
+    Ip,
+
+    /// <summary>Stable DNS names, for clients that check names in certificates.</summary>
+    Hostname,
+}
+
+/// <summary>The StatefulSets of a Redis Cluster.</summary>
+public enum RedisWorkload
+{
+    /// <summary>
+    /// One StatefulSet for each shard. Updates, disruption budget and placement apply to each shard separately.
+    /// </summary>
+    PerShard,
+
+    /// <summary>
+    /// One StatefulSet for all members. Updates, disruption budget and placement apply to all members together.
+    /// </summary>
+    Single,
+}

@@ -62,3 +62,59 @@ public sealed class RedisServiceArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public Input<TimeSpan>? ClientAffinity { get; set; }
 }
+
+/// <summary>The type of a Service for clients.</summary>
+public enum RedisServiceType
+{
+    /// <summary>Reachable inside the Kubernetes cluster.</summary>
+    ClusterIP,
+
+    /// <summary>Reachable on a port of every node.</summary>
+    NodePort,
+
+    /// <summary>
+    /// Reachable through the cloud's load balancer. A Redis Cluster redirects clients to its pods, so clients must also
+    /// be able to reach the pods.
+    /// </summary>
+    LoadBalancer,
+}
+
+/// <summary>Whether a Service has IPv4 and IPv6 addresses.</summary>
+public enum RedisIpFamilyPolicy
+{
+    /// <summary>One address, of the Kubernetes cluster's first family.</summary>
+    SingleStack,
+
+    /// <summary>Both families, if the Kubernetes cluster has both.</summary>
+    PreferDualStack,
+
+    /// <summary>Both families, or the Service can't be created.</summary>
+    RequireDualStack,
+}
+
+/// <summary>
+/// The controller that creates an internal load balancer. Each controller has its own annotations and ignores the
+/// annotations of other controllers, so a wrong choice would publish Redis to the Internet.
+/// </summary>
+public enum RedisInternalLoadBalancer
+{
+    /// <summary>No annotations: the cloud decides, and most clouds assign a public address.</summary>
+    None,
+
+    /// <summary>
+    /// A Network Load Balancer of AWS, created by the AWS Load Balancer Controller, which must be installed.
+    /// </summary>
+    AwsController,
+
+    /// <summary>A Network Load Balancer of AWS, created by the cloud provider of Kubernetes.</summary>
+    AwsCloudProvider,
+
+    /// <summary>Azure (AKS).</summary>
+    Azure,
+
+    /// <summary>Google Cloud (GKE).</summary>
+    Gcp,
+
+    /// <summary>Alibaba Cloud (ACK).</summary>
+    Alibaba,
+}

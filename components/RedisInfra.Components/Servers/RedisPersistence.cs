@@ -61,3 +61,31 @@ public sealed class RedisPersistence
     /// <summary>Whether nothing is persisted.</summary>
     internal bool IsNone => AppendOnly == AofSync.Off && !Snapshots;
 }
+
+/// <summary>When the append-only file is written to disk (<c>appendonly</c>, <c>appendfsync</c>).</summary>
+public enum AofSync
+{
+    /// <summary>No append-only file.</summary>
+    Off,
+
+    /// <summary>
+    /// Every second. A crash of the machine loses the writes of about one second, or of two when the disk is slow.
+    /// </summary>
+    EverySecond,
+
+    /// <summary>Before each reply. A crash loses no acknowledged write, but every write waits for the disk.</summary>
+    Always,
+
+    /// <summary>
+    /// When the operating system decides (<c>appendfsync no</c>). A crash of the machine loses the writes of about 30 s
+    /// on Linux; a crash of Redis alone loses nothing.
+    /// </summary>
+    BySystem,
+}
+
+/// <summary>
+/// A rule for snapshots (<c>save</c>): a snapshot is saved after this time if there were this many changes.
+/// </summary>
+/// <param name="After">The time since the last snapshot: whole seconds, 1 s to 7 days.</param>
+/// <param name="Changes">The number of changes, 1 or more.</param>
+public sealed record RedisSnapshotRule(TimeSpan After, int Changes);

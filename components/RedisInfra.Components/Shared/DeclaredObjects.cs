@@ -87,3 +87,13 @@ internal sealed class DeclaredObjects
     private static string NameOf(Resource component) =>
         $"{component.GetType().Name} \"{component.GetResourceName()}\"";
 }
+
+/// <summary>The arguments of a resource of our provider that creates Kubernetes objects.</summary>
+internal interface IDeclaresObjects
+{
+    /// <summary>The objects that no other component may create; null if there are none.</summary>
+    Output<ImmutableArray<ObjectId>>? Objects { get; }
+}
+
+/// <summary>Identifies a Kubernetes object. The namespace is empty for a kind that has none.</summary>
+internal sealed record ObjectId(string Kind, string Namespace, string Name);

@@ -162,3 +162,31 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
 
     bool IRedisServer.HasReplicas => ReplicasPerShard > 0;
 }
+
+/// <summary>The method that selects a shard by the hash of a key.</summary>
+public enum TwemproxyDistribution
+{
+    /// <summary>A ring of points. If a shard is added or removed, only its part of the keys moves.</summary>
+    Ketama,
+
+    /// <summary>The hash modulo the sum of the weights. If a shard is added or removed, nearly all keys move.</summary>
+    Modula,
+}
+
+/// <summary>The reaction of a deployment to a change after which keys belong to other shards.</summary>
+public enum TwemproxyRingChange
+{
+    /// <summary>
+    /// The keys are moved while clients use them. Writes only wait for a moment, while the proxies switch to the new
+    /// ring.
+    /// </summary>
+    Move,
+
+    /// <summary>
+    /// The proxies switch to the new ring, and keys that belong to other shards are lost. A warning shows how many.
+    /// </summary>
+    Remap,
+
+    /// <summary>The change is refused before anything is modified.</summary>
+    Refuse,
+}

@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;
+using RedisInfra.Redis.Addresses;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Contract.Backups;
@@ -111,4 +112,38 @@ public sealed record BackupSettings(
     public List<string> ShardNames() => [.. Servers.Select(server => server.Shard).Distinct()];
 
     public int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
+}
+
+/// <summary>A declared server of a deployment that is backed up.</summary>
+/// <param name="Shard">The name of its shard; in a pool, its name in the ring.</param>
+/// <param name="Host">Its host name.</param>
+/// <param name="Port">Its port.</param>
+public sealed record BackupServer(string Shard, string Host, int Port)
+{
+    /// <summary>"host:port".</summary>
+    public override string ToString() => new ServerAddress(Host, Port).ToString();
+}
+
+/// <summary>How a backup finds out that keys have disappeared: see the agent's <c>KeyDrops</c>.</summary>
+public enum DropDetection
+{
+    /// <summary>By the numbers of keys, and by a sample of their names.</summary>
+    Names,
+
+    /// <summary>Only by the numbers of keys.</summary>
+    Counts,
+
+    /// <summary>Not at all.</summary>
+    None,
+}
+
+/// <summary>The settings with which the server of a test restore imitates a master of the deployment.</summary>
+/// <param name="Request">What a restore into the deployment would request, without a backup.</param>
+/// <param name="UserRules">The ACL permissions of the user that restores.</param>
+public sealed record RestoreTestSpec(RestoreRequest Request, string UserRules)
+{
+    public const int DefaultPort = 6379;
+
+    /// <summary>The port of the test server on the pod's loopback interface.</summary>
+    public int Port { get; init; } = DefaultPort;
 }

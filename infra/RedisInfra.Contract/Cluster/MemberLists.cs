@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Documents;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Contract.Cluster;
 
@@ -26,4 +27,22 @@ public static class MemberLists
     private sealed record MemberList(IReadOnlyList<ListedMember> Members) : IDocument;
 
     private sealed record AddressList(IReadOnlyList<ExternalAddress> Addresses) : IDocument;
+}
+
+/// <summary>A declared member in the list that the pods of a cluster mount.</summary>
+/// <param name="Shard">The number of its shard.</param>
+/// <param name="Host">The DNS name of its pod.</param>
+public sealed record ListedMember(int Shard, string Host);
+
+/// <summary>What a member reports to clients outside of the Kubernetes cluster.</summary>
+/// <param name="Pod">The name of the member's pod.</param>
+/// <param name="Host">The name that the member reports.</param>
+/// <param name="Ip">With node ports, the IP at which other members reach these ports; null without node ports.</param>
+/// <param name="Port">The member's node port without TLS; 0 if it has none.</param>
+/// <param name="TlsPort">The member's node port with TLS; 0 if it has none.</param>
+public sealed record ExternalAddress(string Pod, string Host, string? Ip = null, int Port = 0, int TlsPort = 0)
+{
+    /// <summary>Whether a node reports this address.</summary>
+    public bool IsOf(NodeRecord node) =>
+        node.Hostname == Host && (Ip is null || node.Port == Port || node.Port == TlsPort);
 }

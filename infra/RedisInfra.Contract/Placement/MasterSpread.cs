@@ -132,3 +132,23 @@ public sealed record MasterSpread(ImmutableArray<PlacedShard> Shards, ImmutableA
         return new(Shards.Replace(shard, shard.SwitchOver(switchover.Replica)), Switchovers.Add(switchover));
     }
 }
+
+/// <summary>A pod and its place.</summary>
+/// <param name="Name">The name of the pod, or its host name.</param>
+public sealed record PlacedPod(string Name, Place Place);
+
+/// <summary>A shard of a Redis Cluster that has slots, so that its master votes in elections.</summary>
+/// <param name="Replicas">The replicas that can replace the master.</param>
+public sealed record PlacedShard(PlacedPod Master, ImmutableArray<PlacedPod> Replicas)
+{
+    /// <summary>The shard after a switchover to one of its replicas.</summary>
+    public PlacedShard SwitchOver(PlacedPod replica) => new(replica, Replicas.Replace(replica, Master));
+}
+
+/// <summary>A step of <see cref="MasterSpread"/>: the replica replaces its master.</summary>
+public sealed record PlannedSwitchover(PlacedPod Master, PlacedPod Replica)
+{
+    /// <summary>"cache-0-1 on node-b replaces cache-0-0 on node-a".</summary>
+    public override string ToString() =>
+        $"{Replica.Name} on {Replica.Place.Node} replaces {Master.Name} on {Master.Place.Node}";
+}

@@ -16,3 +16,23 @@ public sealed record Place(string Node, string? Zone)
         ? new(FailureDomainKind.Zone, Zone)
         : new(FailureDomainKind.Node, Node);
 }
+
+/// <summary>A node or a zone: pods that can fail together.</summary>
+public sealed record FailureDomain(FailureDomainKind Kind, string Name)
+{
+    /// <summary>Whether a pod in this place fails with the domain.</summary>
+    public bool Contains(Place place) => place.DomainOf(Kind) == this;
+
+    /// <summary>"node node-a" or "zone eu-west-1b".</summary>
+    public override string ToString() => Kind == FailureDomainKind.Node ? $"node {Name}" : $"zone {Name}";
+}
+
+/// <summary>What can fail at once, from the smallest to the largest.</summary>
+public enum FailureDomainKind
+{
+    /// <summary>One Kubernetes node.</summary>
+    Node,
+
+    /// <summary>All nodes with the same <see cref="Place.ZoneLabel"/>.</summary>
+    Zone,
+}

@@ -123,3 +123,32 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
         _ => Contents.Nothing,
     };
 }
+
+/// <summary>What an agent knows about its member's server.</summary>
+public enum MemberPhase
+{
+    /// <summary>The server doesn't answer, so it may be a master.</summary>
+    Unreachable,
+
+    /// <summary>No server runs. The next one starts as a replica.</summary>
+    Stopped,
+
+    /// <summary>The server loads or converts its data, as a replica.</summary>
+    Loading,
+
+    /// <summary>The server answers.</summary>
+    Running,
+}
+
+/// <summary>What a server holds, from least to most.</summary>
+public enum Contents
+{
+    /// <summary>Nothing of applications.</summary>
+    Nothing,
+
+    /// <summary>Functions, but no keys.</summary>
+    Functions,
+
+    /// <summary>Keys of applications.</summary>
+    Keys,
+}

@@ -26,3 +26,9 @@ public sealed record SentinelReport(SentinelAddress Address, Term Term)
     /// <summary>The Sentinel's down-after-milliseconds; 0 if an agent of an earlier version has reported.</summary>
     public int DownAfterMs { get; init; }
 }
+
+/// <summary>A Sentinel, as other Sentinels know it.</summary>
+/// <param name="Host">The Sentinel's host name.</param>
+/// <param name="Port">The port for other Sentinels.</param>
+/// <param name="Id">The Sentinel's identity, which stays the same when its pod is replaced.</param>
+public sealed record SentinelAddress(string Host, int Port, string Id);

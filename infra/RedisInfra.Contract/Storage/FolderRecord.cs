@@ -16,3 +16,7 @@ public sealed record FolderRecord(string Id, FolderOwner Owner, string Member, s
     /// <summary>What the data needs of a Redis server; null for ZooKeeper, and before a server has answered.</summary>
     public DataNeeds? Needs { get; init; }
 }
+
+/// <summary>The deployment that a data folder belongs to.</summary>
+/// <param name="Cluster">The identity of the deployment's Kubernetes cluster (ADR 0021).</param>
+public sealed record FolderOwner(string Cluster, string Namespace, string Deployment);

@@ -128,3 +128,42 @@ public static class FolderRules
         return null;
     }
 }
+
+/// <summary>What an agent does with a data folder before its server starts.</summary>
+public enum FolderAction
+{
+    /// <summary>The agent starts no server, and changes nothing in the folder.</summary>
+    Refuse,
+
+    /// <summary>The agent uses the folder as it is.</summary>
+    Use,
+
+    /// <summary>The agent writes a record of its own, and keeps the files if there are any.</summary>
+    Adopt,
+
+    /// <summary>The agent moves the files into a subfolder, and writes a record of its own.</summary>
+    Discard,
+}
+
+/// <summary>A reason why a data folder doesn't fit a member.</summary>
+/// <param name="Reason">A clause about "the folder".</param>
+public sealed record Misfit(MisfitKind Kind, string Reason);
+
+/// <summary>The reasons why a data folder doesn't fit a member.</summary>
+public enum MisfitKind
+{
+    /// <summary>The folder belongs to another deployment or member.</summary>
+    OtherOwner,
+
+    /// <summary>The folder has data of another installation of the same deployment.</summary>
+    OtherInstallation,
+
+    /// <summary>The folder has data, but no record.</summary>
+    NoRecord,
+
+    /// <summary>The data is larger than the declared maxmemory.</summary>
+    AboveMaxMemory,
+
+    /// <summary>The declared server couldn't load the data.</summary>
+    Unloadable,
+}

@@ -62,3 +62,49 @@ public sealed record NodeRecord(
     /// <summary>Whether the node is down or suspected to be.</summary>
     public bool IsFailing => (Flags & (NodeFlags.Failed | NodeFlags.PossiblyFailed)) != 0;
 }
+
+/// <summary>The flags in a line of <c>CLUSTER NODES</c>.</summary>
+[Flags]
+public enum NodeFlags
+{
+    /// <summary><c>noflags</c>.</summary>
+    None = 0,
+
+    /// <summary>The node that answered.</summary>
+    Myself = 1,
+
+    /// <summary>A master.</summary>
+    Master = 2,
+
+    /// <summary>A replica (<c>slave</c> in the text).</summary>
+    Replica = 4,
+
+    /// <summary>Suspected to be down (<c>fail?</c>).</summary>
+    PossiblyFailed = 8,
+
+    /// <summary>Agreed to be down by a majority (<c>fail</c>).</summary>
+    Failed = 16,
+
+    /// <summary>The handshake after CLUSTER MEET is still running, so the node's id is temporary.</summary>
+    Handshake = 32,
+
+    /// <summary>No address known.</summary>
+    NoAddress = 64,
+
+    /// <summary>A replica that never starts a failover.</summary>
+    NoFailover = 128,
+}
+
+/// <summary>A slot that is being moved, as the node itself reports; other nodes don't know of it.</summary>
+/// <param name="Peer">The node at the other end.</param>
+public sealed record OpenSlot(int Slot, OpenSlotDirection Direction, NodeId Peer);
+
+/// <summary>The direction in which the keys of an open slot move.</summary>
+public enum OpenSlotDirection
+{
+    /// <summary>Away from the node: <c>[93-&gt;-id]</c>.</summary>
+    Migrating,
+
+    /// <summary>To the node: <c>[93-&lt;-id]</c>.</summary>
+    Importing,
+}

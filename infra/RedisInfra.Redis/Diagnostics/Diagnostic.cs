@@ -39,3 +39,15 @@ public sealed record Diagnostic(
     private static string Append(string message, string part) =>
         message.EndsWith('\n') ? message + part : $"{message} {part}";
 }
+
+public enum Severity
+{
+    /// <summary>Useful to know; nothing is stopped.</summary>
+    Info,
+
+    /// <summary>Allowed, but probably a mistake; nothing is stopped.</summary>
+    Warning,
+
+    /// <summary>Refused: nothing is changed until it is fixed.</summary>
+    Error,
+}

@@ -261,3 +261,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         return previous is null || settings.IsOwn(previous) ? null : previous;
     }
 }
+
+/// <summary>What a Job stores after it has taken the snapshots.</summary>
+/// <param name="Manifest">The manifest of the new backup.</param>
+/// <param name="Report">The held backups afterwards.</param>
+/// <param name="UnrecordedDrop">The finding in case the backup can't be stored; null if it places no hold.</param>
+public sealed record BackupPlan(BackupManifest Manifest, HoldReport Report, Diagnostic? UnrecordedDrop);

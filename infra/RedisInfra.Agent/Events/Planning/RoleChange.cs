@@ -47,3 +47,28 @@ public sealed record RoleChange(RoleState State, string Name, string Reason)
     private static RoleChange Promotion(string name, string promoted, string former, string cause) =>
         new(new(ServingRole.Master), name, $"{promoted} replaced {former} as the master, because {cause}");
 }
+
+/// <summary>The role in which an agent has last seen its server. It survives a restart of the agent.</summary>
+/// <param name="Role">The role.</param>
+/// <param name="Master">The host of the other member that was the master then; null if none is known.</param>
+public sealed record RoleState(ServingRole Role, string? Master = null)
+{
+    /// <summary>When the agent first saw the server in this role; null before the server's first role.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>How often this replica of a Redis Cluster had asked a master for a switchover.</summary>
+    public long SwitchoverRequests { get; init; }
+}
+
+/// <summary>The role of a server in any topology.</summary>
+public enum ServingRole
+{
+    /// <summary>The server doesn't run, has no role yet, or is a Sentinel or a proxy.</summary>
+    None,
+
+    /// <summary>A master, a server without replication, or the leader of a ZooKeeper ensemble.</summary>
+    Master,
+
+    /// <summary>A replica, or a follower in a ZooKeeper ensemble.</summary>
+    Replica,
+}

@@ -69,3 +69,31 @@ public static class SentinelPlanner
         return new(SentinelStep.Stay, $"it monitors {self.Term.Master}");
     }
 }
+
+/// <summary>A step of a Sentinel's agent, and the reason for it.</summary>
+/// <param name="Sender">The Sentinel in whose name the hello message is sent; null for steps without a message.</param>
+/// <param name="Term">The term that the hello message announces; null for steps without a message.</param>
+public sealed record SentinelDecision(
+    SentinelStep Step, string Reason, SentinelAddress? Sender = null, Term? Term = null);
+
+/// <summary>What the agent of a running Sentinel does next.</summary>
+public enum SentinelStep
+{
+    /// <summary>Nothing.</summary>
+    Stay,
+
+    /// <summary>
+    /// Sends the Sentinel a hello message, with which Sentinels tell each other that they exist and who the master is.
+    /// The message is sent in the name of <see cref="SentinelDecision.Sender"/>.
+    /// </summary>
+    Tell,
+
+    /// <summary>
+    /// SENTINEL RESET: the Sentinel forgets the other Sentinels, the replicas, and what it has seen of the master. It
+    /// learns again of those that exist.
+    /// </summary>
+    Reset,
+
+    /// <summary>Stops the Sentinel, so that it starts again with a new configuration.</summary>
+    Restart,
+}

@@ -100,3 +100,63 @@ public static class ProxyPlanner
         return null;
     }
 }
+
+/// <summary>What an agent sees in the container of a proxy.</summary>
+/// <param name="IsUp">Whether the container runs.</param>
+/// <param name="Nutcrackers">The process ids of nutcracker, by <see cref="Nutcracker.Number"/>.</param>
+/// <param name="Haproxies">The process ids of HAProxy.</param>
+public sealed record ProxyObservation(bool IsUp, ILookup<int, int> Nutcrackers, IReadOnlyList<int> Haproxies)
+{
+    /// <summary>Whether the image has HAProxy.</summary>
+    public bool HasHaproxy { get; init; } = true;
+
+    /// <summary>Whether the proxy hasn't answered PING for the hang timeout.</summary>
+    public bool Hangs { get; init; }
+
+    /// <summary>
+    /// The content of the files with which a new HAProxy has failed to start, while an HAProxy with other files still
+    /// runs; null if no start has failed.
+    /// </summary>
+    public string? RefusedFront { get; init; }
+
+    /// <summary>The ids of all these processes.</summary>
+    public IEnumerable<int> All => Nutcrackers.SelectMany(ids => ids).Concat(Haproxies);
+}
+
+/// <summary>A step with its reason.</summary>
+/// <param name="Reason">Why, for people.</param>
+/// <param name="Nutcracker">The process that the step is about, as it is afterwards.</param>
+public sealed record ProxyDecision(ProxyStep Step, string Reason, Nutcracker? Nutcracker = null);
+
+/// <summary>What the agent of a proxy does next.</summary>
+public enum ProxyStep
+{
+    /// <summary>Nothing may be served now.</summary>
+    Wait,
+
+    /// <summary>Ask the shards which rings may be used.</summary>
+    Ask,
+
+    /// <summary>Start a nutcracker.</summary>
+    Start,
+
+    /// <summary>
+    /// Start HAProxy. It inherits the listening sockets of the previous HAProxy, without closing a connection.
+    /// </summary>
+    StartFront,
+
+    /// <summary>Record whether the password of a nutcracker is accepted.</summary>
+    Note,
+
+    /// <summary>End one nutcracker.</summary>
+    Retire,
+
+    /// <summary>End all processes. Their clients must reconnect.</summary>
+    Stop,
+
+    /// <summary>The proxy can't use what the pod mounts, and keeps what it has.</summary>
+    Refuse,
+
+    /// <summary>The proxy runs with what the pod mounts.</summary>
+    Serve,
+}
