@@ -5,11 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>The alerts and panels of backups. Their metrics come from kube-state-metrics.</summary>
 internal static class BackupAlerts
 {
-    /// <param name="component">The name of the component.</param>
-    /// <param name="names">The CronJobs that take its backups.</param>
+    /// <param name="names">The CronJobs that take the backups.</param>
     /// <param name="args">The declared backups, with the schedules of the CronJobs.</param>
-    public static MonitoringSpec Create(string component, IReadOnlyList<string> names, RedisBackupArgs args) => new(
-        [],
+    public static MonitoringSpec Create(IReadOnlyList<string> names, RedisBackupArgs args) => new(
+        Sources: [],
         ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
         ns =>
         [

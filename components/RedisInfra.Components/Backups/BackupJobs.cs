@@ -39,7 +39,7 @@ internal sealed class BackupJobs(
         var backups = new BackupJobs(scope, args, pod, sources);
         backups._checks.AddRange(sources.Select(backups.DeclareCheck));
         scope.LaterChildrenWaitFor(backups._checks[^1]);
-        scope.BackupMonitoring = BackupAlerts.Create(scope.Name, [.. sources.Select(backups.NameOf)], args);
+        scope.BackupMonitoring = BackupAlerts.Create([.. sources.Select(backups.NameOf)], args);
         if (args.BeforeChanges)
             scope.FinalBackups = [.. sources.Select(backups.FinalBackupOf)];
         return backups;

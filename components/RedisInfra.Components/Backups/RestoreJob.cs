@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Backups.Restores;
 
 namespace RedisInfra.Components;

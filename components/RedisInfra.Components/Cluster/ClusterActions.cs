@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Pulumi;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;

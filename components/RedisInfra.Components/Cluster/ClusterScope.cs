@@ -1,5 +1,3 @@
-using Pulumi;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Contract.Backups.Format;
 
 namespace RedisInfra.Components;

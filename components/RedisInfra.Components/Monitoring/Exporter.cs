@@ -3,7 +3,6 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
 using StatefulSet = Pulumi.Kubernetes.Apps.V1.StatefulSet;
 

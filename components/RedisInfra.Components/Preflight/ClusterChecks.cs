@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;

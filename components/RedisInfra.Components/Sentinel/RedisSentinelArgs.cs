@@ -1,5 +1,4 @@
 using Pulumi;
-using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 

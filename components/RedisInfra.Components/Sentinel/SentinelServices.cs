@@ -1,6 +1,5 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
@@ -56,10 +55,9 @@ internal static class SentinelServices
     /// </summary>
     public static void DeclarePolicies(RedisSentinelScope scope)
     {
-        var name = scope.Name;
-        var members = Labels.Selector(name);
-        var sentinels = Labels.SentinelSelector(name);
-        var proxies = Labels.HaProxySelector(name);
+        var members = scope.Selector;
+        var sentinels = scope.SentinelSelector;
+        var proxies = scope.ProxySelector;
         var network = new NetworkPolicies(scope);
         network.Declare(
             scope.Name, members,

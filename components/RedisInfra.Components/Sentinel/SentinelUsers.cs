@@ -1,5 +1,4 @@
 using Pulumi;
-using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Components;
 

@@ -1,10 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Storage;
 using KubernetesDeployment = Pulumi.Kubernetes.Apps.V1.Deployment;
-using KubernetesService = Pulumi.Kubernetes.Core.V1.Service;
 
 namespace RedisInfra.Components;
 

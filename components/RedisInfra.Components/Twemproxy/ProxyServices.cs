@@ -44,9 +44,8 @@ internal static class ProxyServices
     /// </summary>
     public static void DeclarePolicies(TwemproxyScope scope)
     {
-        var name = scope.Name;
-        var shards = Labels.Selector(name);
-        var proxies = Labels.ProxySelector(name);
+        var shards = scope.Selector;
+        var proxies = scope.ProxySelector;
         var network = new NetworkPolicies(scope);
         network.Declare(
             scope.NodesName, shards,

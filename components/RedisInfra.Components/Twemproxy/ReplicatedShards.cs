@@ -1,7 +1,6 @@
 using Pulumi;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Pods;
-using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 

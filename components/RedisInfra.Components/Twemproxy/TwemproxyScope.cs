@@ -1,4 +1,3 @@
-using Pulumi;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Takeover.Services;

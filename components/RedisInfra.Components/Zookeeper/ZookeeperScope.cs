@@ -1,5 +1,3 @@
-using Pulumi;
-
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of an ensemble's objects need.</summary>

@@ -29,11 +29,11 @@ internal static class NextVersion
     /// </summary>
     public static IReadOnlyList<SourcePatch> NewAgent { get; } =
     [
-        new("infra/RedisInfra.Contract/Sentinel/MemberPhase.cs", "Running,", "Warming,"),
+        new("infra/RedisInfra.Contract/Sentinel/MemberReport.cs", " Running,", "Warming,"),
         new(
             "infra/RedisInfra.Contract/Pods/PeerMessage.cs", "public bool HasNews { get; init; }",
             "public bool IsFromNewAgent { get; init; }"),
-        new("infra/RedisInfra.Agent/Pods/PeerRequests.cs", "(endPoint, question", "with { IsFromNewAgent = true }"),
+        new("infra/RedisInfra.Agent/Pods/Pod.cs", "(endPoint, question", "with { IsFromNewAgent = true }"),
         new("infra/RedisInfra.Agent/Sentinel/SetPeers.cs", "private long? _queriedAt;", $$"""
             private int _oldQuestions;
 

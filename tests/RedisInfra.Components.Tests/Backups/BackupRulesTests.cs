@@ -93,7 +93,7 @@ public sealed class BackupRulesTests
             "kube_job_failed", "kube_cronjob_spec_suspend", "kube_cronjob_status_last_schedule_time",
             "kube_cronjob_status_active",
         ];
-        var watched = BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual());
+        var watched = BackupAlerts.Create(["cache-backup"], ArgsTests.Usual());
 
         Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression, published));
         Assert.All(watched.Panels("prod"), panel => PromQl.Check(panel.Queries.Single().Expression, published));
@@ -105,5 +105,5 @@ public sealed class BackupRulesTests
     [ProgramFact(Promtool.Program)]
     [Trait("Category", "Default")]
     public Task Alerts_AreAcceptedByPrometheus() =>
-        Promtool.CheckAsync(BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual()).Alerts("prod"));
+        Promtool.CheckAsync(BackupAlerts.Create(["cache-backup"], ArgsTests.Usual()).Alerts("prod"));
 }
