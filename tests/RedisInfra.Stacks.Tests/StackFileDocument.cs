@@ -160,7 +160,8 @@ internal sealed partial class StackFileDocument
                 _deploymentKeys.Add((Row(argument, owner), owner));
         }
 
-        return $"[{title}](#{title.Replace(".", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant()})";
+        var anchor = title.Replace(".", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant();
+        return $"[{key}](#{anchor})";
     }
 
     private string Choice(Type type, string key)
