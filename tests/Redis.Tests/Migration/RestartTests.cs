@@ -59,7 +59,9 @@ public sealed class RestartTests
     {
         await cluster.Keys.FillAsync(keys);
         await cluster.SendAsync(cluster.Master(0), "SAVE");
-        var moved = (await cluster.MoveAsync(cluster.Out)).Moves.Single(move => move.From == cluster.Master(0));
+        var outcome = await cluster.MoveAsync(cluster.Out);
+        // Depending on the sampled sizes, the old masters may exchange slots too.
+        var moved = outcome.Moves.Single(move => move.From == cluster.Master(0) && move.To == cluster.Master(3));
         foreach (var slot in moved.Slots)
         {
             if ((await cluster.SendAsync(moved.To, "CLUSTER", "GETKEYSINSLOT", $"{slot}", "1")).Items is [var key])
