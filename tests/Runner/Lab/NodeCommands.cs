@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using RedisInfra.Cli.Common;
 using Spectre.Console;
 
 namespace RedisInfra.Runner.Lab;
