@@ -87,6 +87,14 @@ public class ManualRestartTests
         Assert.Equal(risks.Select(risk => risk.Code), obstacles.Select(obstacle => obstacle.Code));
     }
 
+    [Fact]
+    public void FindObstacles_MemoryLimitWasLowered_AllowsTheRestartThatIsAdvised()
+    {
+        Finding[] findings = [new(HealthLevel.AtRisk, HealthErrors.MemoryGuardInsufficient.At("cache-0"))];
+
+        Assert.Empty(ManualRestart.FindObstacles("cache", _cache.Seen, findings, Plan()[0]));
+    }
+
     [Theory]
     [InlineData("uid-0", true, false)]
     [InlineData("new", false, false)]

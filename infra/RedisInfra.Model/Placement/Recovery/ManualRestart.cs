@@ -27,6 +27,7 @@ public static class ManualRestart
         HealthErrors.Suspended, ServerErrors.MemoryFull, BackupErrors.ScheduleFailing, SharedErrors.NoUsableBackup,
         SharedErrors.RetentionFailing, SharedErrors.KeysDropped, SharedErrors.HoldCheckFailed,
         ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded, SharedErrors.BackupKeyChanged,
+        HealthErrors.MemoryGuardInsufficient,
     ];
 
     /// <summary>The findings that a broken pod causes. Such a pod serves nobody, and a restart may repair it.</summary>
