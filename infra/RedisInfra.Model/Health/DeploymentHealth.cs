@@ -46,7 +46,12 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         // The placement of groups that the update reshapes no longer matters. Otherwise the new settings decide.
         var redundancy = last.HasSameGroupsAs(target) ? target.Redundancy : null;
         var compared = last.WithoutServicesGivenUpBy(target).With(existing) with { Redundancy = redundancy };
-        return Evaluate(compared, observation);
+        var health = Evaluate(compared, observation);
+        return health with { Findings = health.Findings.RemoveAll(IsRolledBack) };
+
+        // The pods that an interrupted scale-in was about to remove may be declared again.
+        bool IsRolledBack(Finding finding) => finding.Message.Is(HealthErrors.UpdateUnfinished)
+            && finding.Subjects is [_, ..] pods && pods.All(target.HasPod);
     }
 
     /// <summary>Merges equal findings, also from several deployments. Dead nodes come first, and notes last.</summary>

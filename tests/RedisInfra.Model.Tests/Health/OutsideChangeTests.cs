@@ -154,6 +154,17 @@ public sealed class OutsideChangeTests
         _cache.AssertFindings("RI4909 AtRisk Warn cache-1, old-0");
     }
 
+    [Fact]
+    public void EvaluateBeforeUpdate_ScaleInIsRolledBack_DoesNotCallThePodUndeclared()
+    {
+        var last = _cache.Declared;
+        var target = new TestDeployment(replicas: 2).Declared;
+        _cache.AddPod(_cache.Pod(1));
+
+        Assert.Empty(DeploymentHealth.EvaluateBeforeUpdate(last, target, _cache.Seen).Findings);
+        Assert.NotEmpty(DeploymentHealth.EvaluateBeforeUpdate(last, last, _cache.Seen).Findings);
+    }
+
     [Theory]
     [InlineData("aaaa-aaaa-aaaa-aaaa", false)]
     [InlineData("bbbb-bbbb-bbbb-bbbb", true)]
