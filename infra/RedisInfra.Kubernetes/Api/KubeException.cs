@@ -31,6 +31,9 @@ public sealed class KubeException : Exception
     /// <summary>Whether the object doesn't exist.</summary>
     public bool IsNotFound => Status == HttpStatusCode.NotFound;
 
+    /// <summary>Whether the API server was unreachable or overloaded, and so hasn't judged the request.</summary>
+    public bool IsUnavailable => Status is 0 or HttpStatusCode.TooManyRequests or >= HttpStatusCode.BadGateway;
+
     /// <summary>Whether another manager owns a field that was applied.</summary>
     public bool IsFieldConflict => Causes.Any(cause => cause.Reason == "FieldManagerConflict");
 

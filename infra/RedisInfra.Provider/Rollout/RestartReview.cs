@@ -167,7 +167,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             await client.DryRunAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
             return restart;
         }
-        catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingPermission)
+        catch (KubeException exception) when (exception.IsUnavailable || exception.IsMissingPermission)
         {
             return restart with { DryRunFailure = FailureReason.From(exception) };
         }

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Net;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tests.Storage;
@@ -39,6 +41,17 @@ public sealed partial class DataCheckTests
         _cluster.LoseNodeOf(_cluster.Pod("cache-0"));
 
         Assert.Matches("^RI5141 .*node-b.*cache-0", Assert.Single(await RefusalsAsync(Inputs())));
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.TooManyRequests, 0)]
+    [InlineData(HttpStatusCode.ServiceUnavailable, 0)]
+    [InlineData(HttpStatusCode.InternalServerError, 1)] // A webhook that is down would refuse the real pods too.
+    public async Task Check_DryRunFails_IsOnlyRefusedIfThePodWasJudged(HttpStatusCode status, int refusals)
+    {
+        _cluster.Refusal = new KubeException(status, $"{status}", "no");
+
+        Assert.Equal(refusals, (await RefusalsAsync(Inputs())).Count());
     }
 
     [Fact]
