@@ -65,6 +65,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             await log.DriftAsync(request.Urn, warnings);
             if (hasWork || warnings.Any())
                 return hasWork;
+            if (await SeedPods.IsAnyLeftOutAsync(session.Client, inputs.Spec.Pods, cancellationToken))
+                return true;
 
             // During an update, the engine asks after the Rollout has finished, so the roles after restarts count.
             var spreading = new MasterSpreading(environment, log, request.Urn, inputs);

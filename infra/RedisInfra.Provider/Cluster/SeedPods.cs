@@ -21,13 +21,25 @@ internal static class SeedPods
         if (client is null)
             return;
 
-        var (value, opposite) = isSeed ? ("true", "false") : ("false", "true");
         var patch = new JsonObject
         {
-            ["metadata"] = new JsonObject { ["labels"] = new JsonObject { [Labels.Seed] = value } },
+            ["metadata"] = new JsonObject { ["labels"] = new JsonObject { [Labels.Seed] = ValueOf(isSeed) } },
         };
-        var pods = await client.ListAsync<V1Pod>(null, $"{Labels.Seed}={opposite}", cancellationToken);
-        foreach (var name in pods.Select(pod => pod.Name()).Intersect(names))
+        foreach (var name in names.Intersect(await ListAsync(client, !isSeed, cancellationToken)))
             await client.PatchIfExistsAsync("Pod", null, name, patch, null, cancellationToken);
     }
+
+    /// <summary>Whether one of these pods is out of the Service, as after a scale-in that was rolled back.</summary>
+    public static async Task<bool> IsAnyLeftOutAsync(
+        IKubeClient? client, IEnumerable<string> names, CancellationToken cancellationToken) =>
+        client is not null && names.Intersect(await ListAsync(client, isSeed: false, cancellationToken)).Any();
+
+    private static async Task<IEnumerable<string>> ListAsync(
+        IKubeClient client, bool isSeed, CancellationToken cancellationToken)
+    {
+        var pods = await client.ListAsync<V1Pod>(null, $"{Labels.Seed}={ValueOf(isSeed)}", cancellationToken);
+        return pods.Select(pod => pod.Name());
+    }
+
+    private static string ValueOf(bool isSeed) => isSeed ? "true" : "false";
 }

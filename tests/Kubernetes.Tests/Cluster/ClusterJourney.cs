@@ -53,6 +53,17 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         Assert.Equal(before, await ReadVersionsAsync());
     }
 
+    /// <summary>A scale-in that is rolled back before a slot has moved only leaves this label behind.</summary>
+    [Step]
+    public async Task Up_PodIsOutOfTheService_PutsItBack()
+    {
+        await Project.KubectlAsync("label", "pod", "orders-2-1", "--overwrite", "redisinfra.io/seed=false");
+
+        (await Project.UpAsync()).Succeeded();
+
+        Assert.Equal(LiveCluster.Pods, await ListSeedsAsync());
+    }
+
     [Step]
     public async Task Up_ChangesByHand_RevertsWhatIsSafeAndNamesTheRest()
     {
@@ -232,10 +243,7 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         Project.Set("orders.shards", "3");
         await Project.KillUpWhileSlotsMoveAsync("orders-drain", "--skip-preview");
         (await Project.RunAsync("cancel", "--yes")).Succeeded();
-        var seeds = await Project.KubectlAsync(
-            "get", "endpointslices", "-l", "kubernetes.io/service-name=orders", "-o",
-            "jsonpath={..targetRef.name}");
-        Assert.Equal(LiveCluster.Pods, seeds.Split(' ', StringSplitOptions.TrimEntries).Order());
+        Assert.Equal(LiveCluster.Pods, await ListSeedsAsync());
 
         await using var run = Project.Start("up", "--yes");
         (await run.EndAsync(CliProject.Limit)).Succeeded();
@@ -245,6 +253,14 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         var plan = Path.Combine(
             Path.GetTempPath(), $"redisinfra-plans-{Environment.UserName}", $"{Environment.MachineName}-{run.Id}.json");
         Assert.Contains("drain, 3 shards", await File.ReadAllTextAsync(plan));
+    }
+
+    private async Task<IEnumerable<string>> ListSeedsAsync()
+    {
+        var seeds = await Project.KubectlAsync(
+            "get", "endpointslices", "-l", "kubernetes.io/service-name=orders", "-o",
+            "jsonpath={..targetRef.name}");
+        return seeds.Split(' ', StringSplitOptions.TrimEntries).Order();
     }
 
     private async Task LocksOutOtherCommandsAsync(CliRun run)
