@@ -14,9 +14,8 @@ public sealed class RedisUserArgs : ResourceArgs
 
     /// <summary>The permissions of the user, as rules of ACL SETUSER. The user has no other permissions.</summary>
     /// <value>
-    /// For example "~app:* +@read +@connection"; no passwords and no quotes. Unless set, what applications need: all
-    /// keys and channels, transactions and scripts, but no FLUSHALL, CONFIG or FUNCTION. At Sentinels, only finding the
-    /// master.
+    /// For example "~app:* +@read +@connection"; no passwords and no quotes. All keys and channels, transactions and
+    /// scripts unless set, but no FLUSHALL, CONFIG or FUNCTION. At Sentinels, the user may only find the master.
     /// </value>
     public Input<string>? Rules { get; set; }
 

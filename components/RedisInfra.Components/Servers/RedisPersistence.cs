@@ -23,7 +23,7 @@ public sealed class RedisPersistence
     public AofSync AppendOnly { get; init; } = AofSync.EverySecond;
 
     /// <summary>Whether snapshots are saved.</summary>
-    /// <value>Unless set, true without an append-only file or with <see cref="SnapshotRules"/>, else false.</value>
+    /// <value>False unless set, but true without an append-only file or with <see cref="SnapshotRules"/>.</value>
     public bool Snapshots
     {
         get => _snapshots ?? (AppendOnly == AofSync.Off || SnapshotRules.Count > 0);

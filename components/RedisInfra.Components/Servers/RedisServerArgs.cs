@@ -21,7 +21,7 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
     /// data is kept when this setting changes.
     /// </summary>
-    /// <value>An append-only file, synced every second, unless set.</value>
+    /// <value>An append-only file that is synced every second unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public RedisPersistence Persistence { get; set; } = new();
 

@@ -15,8 +15,8 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     /// 2.4 or newer.
     /// </summary>
     /// <value>
-    /// repository:tag, never latest. It must be set, because no suitable image is published: build it from
-    /// infra/images/twemproxy/Dockerfile.
+    /// repository:tag, never latest. It must be set, because twemproxy has no official image. Each release of
+    /// RedisInfra comes with one.
     /// </value>
     [OnChange(ChangeKind.Restart)]
     public Input<string>? Image { get; set; }

@@ -102,7 +102,7 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
     /// data is kept when this setting changes.
     /// </summary>
-    /// <value>An append-only file, synced every second, unless set.</value>
+    /// <value>An append-only file that is synced every second unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public RedisPersistence Persistence { get; set; } = new();
 
@@ -111,7 +111,7 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
-    /// <value>Percent, 10 to 90; unless set, a share that leaves room for a copy of the data: 35 for 512Mi.</value>
+    /// <value>Percent, 10 to 90; 35 unless set, for 512Mi. The default leaves room for a copy of the data.</value>
     [OnChange(ChangeKind.Live | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
 

@@ -85,8 +85,8 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     public bool Metrics { get; set; }
 
     /// <summary>
-    /// Alerts and a dashboard. ZooKeeper provides its own metrics without an exporter, so the settings for its image
-    /// and resources have no effect.
+    /// Alerts and a dashboard. ZooKeeper serves its own metrics, so no exporter runs, and the exporter's image and
+    /// resources are ignored.
     /// </summary>
     /// <value>None unless set. It also enables <see cref="Metrics"/>.</value>
     [OnChange(ChangeKind.Restart)]
