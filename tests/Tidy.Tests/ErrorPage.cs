@@ -64,8 +64,11 @@ internal static partial class ErrorPage
     }
 
     private static string WithLinks(string sentences) => PageOfTheDocs().Replace(
-        sentences, page => $"[{page.Groups["name"]}](../{page.Groups["path"]})");
+        sentences, page => $"[{TitleOf(page.Groups["file"].Value)}](../{page.Groups["path"]})");
 
-    [GeneratedRegex(@"\bdocs/(?<path>([\w-]+/)*(?<name>[\w-]+\.md)(#[\w-]+)?)")]
+    private static string TitleOf(string page) =>
+        SourceTree.Files.Single(file => file.Path == $"docs/{page}").Text.Split('\n')[0].TrimStart('#', ' ');
+
+    [GeneratedRegex(@"\bdocs/(?<path>(?<file>([\w-]+/)*[\w-]+\.md)(#[\w-]+)?)")]
     private static partial Regex PageOfTheDocs();
 }
