@@ -161,7 +161,7 @@ public static class HealthErrors
         "RI4934",
         Text: "A pod isn't ready.",
         Cause: "",
-        Remedy: "If the pod stays unready, see kubectl describe pod and the log of the pod's agent container.");
+        Remedy: "If the pod stays unready, see docs/how-to/emergencies.md#pods-are-in-a-crash-loop.");
 
     public static readonly DiagnosticDescriptor CertificateInvalid = new(
         "RI4940",

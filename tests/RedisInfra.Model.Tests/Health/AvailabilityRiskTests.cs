@@ -54,6 +54,18 @@ public sealed class AvailabilityRiskTests
         _cache.AssertFindings("RI6067 Failing Warn cache-0");
     }
 
+    [Theory]
+    [InlineData(false, "The pod isn't ready: OOMKilled; no server runs.")]
+    [InlineData(true, "The pod isn't ready: no server runs.")]
+    public void Evaluate_PodIsNotReady_SaysWhyItsContainerDoesNotRun(bool isRunning, string expected)
+    {
+        var reply = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "no server runs") };
+        _cache.ChangePod(
+            0, pod => pod with { IsReady = false, IsRunning = isRunning, State = "OOMKilled", Agent = reply });
+
+        Assert.Equal(expected, Assert.Single(_cache.Evaluate().Findings).Message.Text);
+    }
+
     [Fact]
     public void Evaluate_ServiceIsBeingDeleted_FailsTheUpdate()
     {

@@ -120,7 +120,10 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         if (pod.IsReady)
             return null;
 
-        var reason = pod.Agent?.Status is { IsReady: false } status && !pod.IsTerminating ? status.Reason : pod.State;
+        var reason = pod.State;
+        // The agent knows why a server doesn't serve, but only Kubernetes knows why its container doesn't run.
+        if (pod.Agent?.Status is { IsReady: false } status && !pod.IsTerminating)
+            reason = pod.IsRunning ? status.Reason : $"{pod.State}; {status.Reason}";
         return Finding.About(
             pod.Name, HealthLevel.AtRisk, HealthErrors.PodNotReady, $"The pod isn't ready: {reason.TrimEnd('.')}.");
     }
