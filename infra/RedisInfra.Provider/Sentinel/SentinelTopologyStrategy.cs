@@ -135,7 +135,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         if (leaving.Count > 0)
             parts.Add($"when {Amounts.List(leaving)} have left, the Sentinels forget them");
 
-        return $"{inputs.Spec.Where}: {string.Join("; ", parts.Append("then the set is verified"))}";
+        return $"{inputs.Spec.Where}: {string.Join("; ", parts.Append("the set is verified at the end"))}";
     }
 
     private static string Summary(SentinelInputs inputs, SentinelSetOutcome outcome)

@@ -71,8 +71,8 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                     await log.InfoAsync(urn, EffectKind.Data, FormatSteps(steps, inputs.Spec, leaving));
                 else if (result is SentinelSetPlan.Refused refused)
                     await log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons));
-                else if (result is SentinelSetPlan.NotReady notReady)
-                    await log.InfoAsync(urn, EffectKind.Data, unknown + FormatReasons(notReady, observed));
+                else if (result is SentinelSetPlan.NotReady)
+                    await log.InfoAsync(urn, EffectKind.Data, unknown);
 
                 if (old is not null)
                     await log.UncheckedAsync(urn, "the state", UncheckedMembers(observed, old.Spec));
@@ -104,14 +104,5 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         var lines = steps.All.Select(
             step => SentinelSetStepText.Format(step, endpoint => set.NameOf(endpoint, leaving)));
         return string.Join('\n', lines.Prepend(heading));
-    }
-
-    /// <summary>Empty if nothing answers, as in a new set: the reasons would only repeat that.</summary>
-    private static string FormatReasons(SentinelSetPlan.NotReady notReady, ObservedSet observed)
-    {
-        if (!observed.Answering.Any() && !observed.Watching.Any())
-            return "";
-        var reasons = notReady.Reasons.Select(reason => $"{reason.Where}: {reason.Text.TrimEnd('.')}");
-        return $"; now: {Amounts.List(reasons)}";
     }
 }

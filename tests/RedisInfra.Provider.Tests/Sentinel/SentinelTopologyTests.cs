@@ -71,7 +71,7 @@ public sealed class SentinelTopologyTests
             "cache-3, cache-sentinel-3, cache-sentinel-4 leave; the steps before that are unknown until deployed"
                 + " [effect: data]",
             "Sentinel set \"cache\": when cache-3, cache-sentinel-3, cache-sentinel-4 have left, the Sentinels forget "
-                + "them; then the set is verified [effect: data]",
+                + "them; the set is verified at the end [effect: data]",
         ], _engine.Lines.Select(line => line.Message).Except(_engine.Unchecked));
         Assert.Equal(2, _engine.Unchecked.Count());
     }
