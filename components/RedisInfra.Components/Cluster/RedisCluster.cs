@@ -45,7 +45,8 @@ public sealed class RedisCluster : RedisComponent
         var lastStep = takeover.DeclareImportAndAliases(serving)[0];
         backups?.DeclareCronJobs();
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
-        MonitoringWatch.Declare(scope, args.Monitoring, MonitoringSpec.Members(scope, args, pods), members.Rollout);
+        var monitored = MonitoringSpec.Members(scope, args, pods, isCluster: true);
+        MonitoringWatch.Declare(scope, args.Monitoring, monitored, members.Rollout);
 
         SetOutputs(scope, users, external, lastStep);
         ClusterChecks.DeclareLast(scope);

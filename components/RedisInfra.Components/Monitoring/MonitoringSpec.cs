@@ -24,10 +24,11 @@ internal sealed record MonitoringSpec(
             .AddRange(MemoryGuardMonitoring.Panels(name, ns)).AddRange(FailoverMonitoring.Panels(name, ns, monitored)));
 
     /// <summary>The members of a cluster or a Sentinel set.</summary>
-    public static MonitoringSpec Members(RedisScope scope, IRedisServer server, IReadOnlyList<string> pods)
+    public static MonitoringSpec Members(
+        RedisScope scope, IRedisServer server, IReadOnlyList<string> pods, bool isCluster)
     {
         var monitored = new MonitoredServers(
-            pods.Count, IsCluster: scope is ClusterScope, server.HasReplicas, IsPersistent: !server.Persistence.IsNone);
+            pods.Count, isCluster, server.HasReplicas, IsPersistent: !server.Persistence.IsNone);
         return Servers(scope.Name, monitored, Exporter.Route(scope, pods, scope.Domain))
             .WithVolumes(MonitoringWatch.DataPvcs(server.Storage, pods));
     }

@@ -9,4 +9,7 @@ namespace RedisInfra.Components;
 /// <param name="Auth">The password of the pool's clients.</param>
 /// <param name="Credentials">The users of the pool's servers.</param>
 internal sealed record EnclosingPool(
-    TwemproxyScope Scope, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials);
+    RedisScope Scope, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials)
+{
+    public Dictionary<string, string> ProxySelector => Labels.ProxySelector(Scope.Name);
+}

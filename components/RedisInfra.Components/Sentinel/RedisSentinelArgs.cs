@@ -109,6 +109,8 @@ public sealed class RedisSentinelArgs : RedisServerArgs
 
     private protected override bool IsShardOfPool => Pool is not null;
 
+    private protected override int? RequiredReplicas => MinReplicasToWrite ?? 0;
+
     internal int Majority => (Sentinels / 2) + 1;
 
     internal int EffectiveQuorum => Quorum ?? Majority;

@@ -6,7 +6,7 @@ internal static class SentinelMonitoring
     /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
     public static void Declare(RedisSentinelScope scope, Topology topology)
     {
-        var members = MonitoringSpec.Members(scope, scope.Args, scope.MemberPods);
+        var members = MonitoringSpec.Members(scope, scope.Args, scope.MemberPods, isCluster: false);
         MonitoringWatch.Declare(scope, scope.Args.Monitoring, members.And(Sentinels(scope)), topology);
     }
 

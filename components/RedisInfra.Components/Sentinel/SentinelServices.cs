@@ -69,7 +69,7 @@ internal static class SentinelServices
         network.Declare(
             scope.SentinelName, sentinels,
             NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),
-            scope.Args.Pool is { } pool ? NetworkPolicies.Pods([pool.Scope.ProxySelector], PodLayout.ProbePort) : null,
+            scope.Args.Pool is { } pool ? NetworkPolicies.Pods([pool.ProxySelector], PodLayout.ProbePort) : null,
             network.Clients([scope.Args.SentinelService.Type], SentinelDefaults.Ports),
             scope.FromExporter(SentinelDefaults.Ports));
         if (scope.Args.Proxy is { } proxy)

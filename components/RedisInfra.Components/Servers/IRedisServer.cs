@@ -21,6 +21,9 @@ internal interface IRedisServer
     /// <summary>Whether each master has replicas.</summary>
     bool HasReplicas { get; }
 
+    /// <summary>The replicas without which a master refuses writes; null in topologies without that argument.</summary>
+    int? RequiredReplicas => null;
+
     /// <inheritdoc cref="ServerConfigValues.IsBehindTwemproxy"/>
     bool IsBehindTwemproxy { get; }
 
@@ -28,5 +31,5 @@ internal interface IRedisServer
     string? PoolName => null;
 
     /// <summary>The text before the names of these arguments in messages.</summary>
-    string Prefix => PoolName is null ? "" : RingValidation.Prefix(PoolName);
+    string Prefix => "";
 }

@@ -39,9 +39,7 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 // In lower case, as Redis reports them, because the agent compares names.
                 .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
-            var minReplicas = server is RedisSentinelArgs set
-                ? $"{WriteFence.ReplicasSetting} {set.MinReplicasToWrite ?? 0}\n"
-                : "";
+            var minReplicas = server.RequiredReplicas is { } count ? $"{WriteFence.ReplicasSetting} {count}\n" : "";
             return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
         });
 

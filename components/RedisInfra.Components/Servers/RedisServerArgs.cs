@@ -97,7 +97,11 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 
     bool IRedisServer.HasReplicas => HasReplicas;
 
+    int? IRedisServer.RequiredReplicas => RequiredReplicas;
+
     private protected virtual bool IsShardOfPool => false;
 
     private protected virtual bool HasReplicas => false;
+
+    private protected virtual int? RequiredReplicas => null;
 }

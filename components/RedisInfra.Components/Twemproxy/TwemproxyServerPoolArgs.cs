@@ -158,6 +158,8 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
 
     string IRedisServer.PoolName => Name;
 
+    string IRedisServer.Prefix => RingValidation.Prefix(Name);
+
     bool IRedisServer.IsBehindTwemproxy => true;
 
     bool IRedisServer.HasReplicas => ReplicasPerShard > 0;
