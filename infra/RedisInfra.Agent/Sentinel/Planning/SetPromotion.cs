@@ -32,8 +32,12 @@ public static class SetPromotion
             return RoleChange.ToMaster;
 
         var former = set.Members.FirstOrDefault(member => member.Host == host);
+        // The old master's server may already have restarted since the election.
+        var hadEnded = before?.Members.Any(member => member.Host == host && HasEnded(member)) is true;
+        var failover = RoleChange.Failover(
+            self.Host, host, hadEnded ? PromotionCauses.ServerEnded : CauseOfFailover(former));
         if (former is not { Phase: MemberPhase.Running })
-            return RoleChange.Failover(self.Host, host, CauseOfFailover(former));
+            return failover;
         if (former.IsMaster || former.IsSwitchingOver)
             return null;
 
@@ -41,7 +45,7 @@ public static class SetPromotion
         var mayHaveRejoined = before is null && former.Term.Master != host;
         return former.HasJoined && former.Upstream == self.Host && !mayHaveRejoined
             ? RoleChange.Switchover(self.Host, host, CauseOfSwitchover(former))
-            : RoleChange.Failover(self.Host, host, CauseOfFailover(former));
+            : failover;
     }
 
     private static RoleChange ExplainReplica(RoleState last, MemberReport self, SentinelObservation set)
@@ -55,10 +59,12 @@ public static class SetPromotion
             "the server has given up its role, and has to join the set again");
     }
 
-    private static string CauseOfFailover(MemberReport? former) => former?.Phase switch
+    private static bool HasEnded(MemberReport member) => member.Phase is MemberPhase.Stopped or MemberPhase.Loading;
+
+    private static string CauseOfFailover(MemberReport? former) => former switch
     {
         null => PromotionCauses.Unreachable,
-        MemberPhase.Stopped or MemberPhase.Loading => PromotionCauses.ServerEnded,
+        _ when HasEnded(former) => PromotionCauses.ServerEnded,
         _ => PromotionCauses.Unresponsive,
     };
 

@@ -20,4 +20,20 @@ public sealed class SetPromotionTests
 
         Assert.EndsWith(PromotionCauses.DataLost, change?.Reason);
     }
+
+    [Theory]
+    [InlineData(MemberPhase.Stopped, PromotionCauses.ServerEnded)]
+    [InlineData(MemberPhase.Unreachable, PromotionCauses.Unresponsive)]
+    public void Explain_OldMasterAlreadyRunsAgain_NamesWhatTheElectionSaw(MemberPhase phase, string cause)
+    {
+        var self = new MemberReport("m1", MemberPhase.Running, new Term(1, "m0", "a"));
+        var former = self with { Host = "m0" };
+        var election = new SentinelObservation(["m0", "m1"], [], [former with { Phase = phase }, self], []);
+        var now = election with { Members = [former, self] };
+
+        var change = SetPromotion.Explain(
+            new(ServingRole.Replica, "m0"), self with { IsMaster = true }, now, election);
+
+        Assert.EndsWith(cause, change?.Reason);
+    }
 }
