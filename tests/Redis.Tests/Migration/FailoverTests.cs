@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Bench.Workload;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Info;
@@ -20,12 +22,22 @@ public sealed class FailoverTests
         await using var load = await cluster.StartLoadAsync(ratePerSecond: 300);
         var nodes = cluster.Watch();
         var migrates = 0;
+        var failovers = 0;
+        var hasMovedClientKey = new ConcurrentDictionary<Member, bool>();
         nodes.Before = async batch =>
         {
-            var migrate = batch.FirstOrDefault(sent => sent.Is("MIGRATE"));
-            if (migrate is null || ++migrates != 5)
+            foreach (var opening in batch.Where(sent => sent.IsSetSlot("MIGRATING")))
+                hasMovedClientKey[opening.Member] = false;
+            if (batch.FirstOrDefault(sent => sent.Is("MIGRATE")) is not { } migrate)
                 return;
-            await FailOverAsync(cluster, isSource ? migrate.Member : cluster.Master(3));
+
+            // The successor of a source answers that the moved keys of its open slots don't exist, which nothing can
+            // prevent (docs/data-loss.md). So a source only fails over while no client uses such a key.
+            var isSafe = !isSource || !hasMovedClientKey.GetValueOrDefault(migrate.Member);
+            if (Interlocked.Increment(ref migrates) >= 5 && isSafe && Interlocked.Exchange(ref failovers, 1) == 0)
+                await FailOverAsync(cluster, isSource ? migrate.Member : cluster.Master(3));
+            if (batch.SelectMany(sent => sent.Words).Any(word => word.Contains(new WorkloadOptions().Prefix)))
+                hasMovedClientKey[migrate.Member] = true;
         };
 
         // If another source gives a slot to the old destination in that moment, both of its nodes are masters with the
@@ -34,6 +46,7 @@ public sealed class FailoverTests
         await cluster.MoveAsync(cluster.Out, new MoveOptions { MaxSources = sources }, nodes);
 
         Assert.True(migrates > 5);
+        Assert.Equal(1, failovers);
         await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
         await cluster.Keys.AssertAllAsync();
         var report = await load.StopAsync(cluster.Token);
