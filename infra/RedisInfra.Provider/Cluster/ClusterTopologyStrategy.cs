@@ -63,10 +63,12 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
 
             var (hasWork, warnings) = DriftOf(plan, observed, inputs.Spec, WasAdopted(request.OldOutputs) is true);
             await log.DriftAsync(request.Urn, warnings);
-            if (hasWork || warnings.Any())
-                return hasWork;
-            if (await SeedPods.IsAnyLeftOutAsync(session.Client, inputs.Spec.Pods, cancellationToken))
+            if (plan is FormationResult.Refused && warnings.Any())
+                return false;
+            if (hasWork || await SeedPods.IsAnyLeftOutAsync(session.Client, inputs.Spec.Pods, cancellationToken))
                 return true;
+            if (warnings.Any())
+                return false;
 
             // During an update, the engine asks after the Rollout has finished, so the roles after restarts count.
             var spreading = new MasterSpreading(environment, log, request.Urn, inputs);
