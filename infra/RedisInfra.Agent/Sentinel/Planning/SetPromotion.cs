@@ -32,10 +32,8 @@ public static class SetPromotion
             return RoleChange.ToMaster;
 
         var former = set.Members.FirstOrDefault(member => member.Host == host);
-        // The old master's server may already have restarted since the election.
-        var hadEnded = before?.Members.Any(member => member.Host == host && HasEnded(member)) is true;
-        var failover = RoleChange.Failover(
-            self.Host, host, hadEnded ? PromotionCauses.ServerEnded : CauseOfFailover(former));
+        var formerBefore = before?.Members.FirstOrDefault(member => member.Host == host);
+        var failover = RoleChange.Failover(self.Host, host, CauseOfFailover(former, formerBefore));
         if (former is not { Phase: MemberPhase.Running })
             return failover;
         if (former.IsMaster || former.IsSwitchingOver)
@@ -59,14 +57,15 @@ public static class SetPromotion
             "the server has given up its role, and has to join the set again");
     }
 
-    private static bool HasEnded(MemberReport member) => member.Phase is MemberPhase.Stopped or MemberPhase.Loading;
-
-    private static string CauseOfFailover(MemberReport? former) => former switch
+    private static string CauseOfFailover(MemberReport? former, MemberReport? formerBefore)
     {
-        null => PromotionCauses.Unreachable,
-        _ when HasEnded(former) => PromotionCauses.ServerEnded,
-        _ => PromotionCauses.Unresponsive,
-    };
+        // The old master's server may already have restarted since the election.
+        if (HasEnded(former) || HasEnded(formerBefore))
+            return PromotionCauses.ServerEnded;
+        return former is null ? PromotionCauses.Unreachable : PromotionCauses.Unresponsive;
+    }
+
+    private static bool HasEnded(MemberReport? member) => member?.Phase is MemberPhase.Stopped or MemberPhase.Loading;
 
     private static string CauseOfSwitchover(MemberReport former) => former switch
     {
