@@ -60,7 +60,8 @@ public sealed class CredentialChangeTests : ProjectFixture
 
         (await Project.UpAsync()).Succeeded().Says("RI2395", "The password is empty");
 
-        Assert.EndsWith(",serviceName=mymaster", await Project.OutputAsync("connectionStrings", "set/sentinel"));
+        var throughSentinel = await Project.OutputAsync("connectionStrings", "set/sentinel");
+        Assert.EndsWith(",serviceName=mymaster,keepAlive=10", throughSentinel);
         Assert.Contains("NOPERM", await AskWithoutLoginAsync("CONFIG GET masterauth"));
         Assert.Contains("NOPERM", await AskWithoutLoginAsync($"{ToSentinel} SENTINEL CONFIG GET sentinel-pass"));
         Assert.Contains("WRONGPASS", await AskWithoutLoginAsync("AUTH redisinfra-admin guess"));
