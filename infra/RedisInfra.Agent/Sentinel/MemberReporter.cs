@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Pods;
+using RedisInfra.Agent.Sentinel.Planning;
 using RedisInfra.Agent.Servers;
 using RedisInfra.Contract.Sentinel;
 using RedisInfra.Contract.Servers;
@@ -12,6 +13,9 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ReportReader _reader = new(files.Pod.Host, server.SendManyAsync);
+
+    /// <summary>The server's offsets in the last seconds, oldest first.</summary>
+    private (long At, long Offset)[] _offsets = [];
 
     /// <summary>
     /// The server's last report from when it was running. Reports repeat it while the server is down.
@@ -38,8 +42,10 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
     {
         try
         {
-            var report = await _reader.ReadMemberAsync(files.Access.PingSeconds)
+            var due = _offsets.LastOrDefault(sample => IsDue(sample.At));
+            var report = await _reader.ReadMemberAsync(files.Access.PingSeconds, due.Offset)
                 .WaitAsync(s_answerTimeout, files.Pod.Time);
+            NoteOffset(report, due.At);
             var state = files.State;
             var hasAllData = state is { HasLoaded: true, Conversion: Conversion.None };
             if (!hasAllData || report.Phase != MemberPhase.Running)
@@ -58,5 +64,15 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
         {
             return MemberPhase.Unreachable;
         }
+    }
+
+    private bool IsDue(long timestamp) => files.Pod.Time.GetElapsedTime(timestamp) >= MasterFence.MinSilence;
+
+    /// <summary>Forgets the offsets that are no longer needed, and those of another history.</summary>
+    private void NoteOffset(MemberReport report, long neededSince)
+    {
+        var isSameHistory = report.ReplicationId == LastRunning.ReplicationId;
+        var needed = _offsets.Where(sample => isSameHistory && sample.At >= neededSince);
+        _offsets = [.. needed, (files.Pod.Time.GetTimestamp(), report.Offset)];
     }
 }

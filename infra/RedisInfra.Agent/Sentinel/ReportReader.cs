@@ -14,11 +14,18 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         [RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Create("PING")];
 
     /// <param name="pingSeconds">The seconds between the pings of a master.</param>
-    public async Task<MemberReport> ReadMemberAsync(int pingSeconds)
+    /// <param name="dueOffset">The offset that a replica must have acknowledged to keep up.</param>
+    public async Task<MemberReport> ReadMemberAsync(int pingSeconds, long dueOffset = 0)
     {
         var replies = await send(s_memberCommands);
         var info = InfoText.Parse(Require(replies[0]).Text);
-        return MemberReport.From(host, info, pingSeconds) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
+        var keepingUp = info.Replicas.Where(ReplicaLink.IsInSync)
+            .Where(replica => replica.Number("offset") >= dueOffset);
+        return MemberReport.From(host, info, pingSeconds) with
+        {
+            HasDiskError = replies[1].ErrorCode == "MISCONF",
+            KeepingUp = [.. keepingUp.Select(replica => replica.Text("ip"))],
+        };
     }
 
     /// <summary>Reads a Sentinel's report; null if the Sentinel doesn't monitor this master.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Contract.Sentinel;
@@ -64,8 +65,15 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>The replicas that are connected to it.</summary>
     public IReadOnlyList<string>? Replicas { get; init; }
 
-    /// <summary>The <see cref="Replicas"/> that are up to date.</summary>
+    /// <summary>The <see cref="Replicas"/> that it has heard recently.</summary>
     public IReadOnlyList<string>? InSync { get; init; }
+
+    /// <summary>
+    /// The replicas of <see cref="InSync"/> that also keep up with its writes. After a cut, a replica can be heard
+    /// while TCP still holds the writes back. Only the member's own agent knows this.
+    /// </summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> KeepingUp { get; init; } = [];
 
     /// <summary>Whether the member is a replica with a priority above 0.</summary>
     public bool IsPromotable { get; init; }

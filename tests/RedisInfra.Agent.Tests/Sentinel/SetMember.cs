@@ -19,6 +19,7 @@ internal sealed class SetMember : SimulatedPod
     private Position _previous;
     private Link? _link;
     private long _heardAt;
+    private long _acknowledgedAt;
     private long _connectAt;
     private long _retransmitAt;
     private long _readyAt;
@@ -204,7 +205,8 @@ internal sealed class SetMember : SimulatedPod
         foreach (var (index, replica) in Replicas.Index())
         {
             var state = replica.IsLinkUp ? "online" : "wait_bgsave";
-            info.Append($"slave{index}:ip={replica.Host},state={state},lag={(replica.IsInSync ? 0 : 3)}\n");
+            var lag = replica.IsLinkUp && Now - replica._acknowledgedAt <= MaxLag ? 0 : 3;
+            info.Append($"slave{index}:ip={replica.Host},state={state},offset={replica.Position.Offset},lag={lag}\n");
         }
 
         if (IsSwitchingOver)
@@ -262,7 +264,13 @@ internal sealed class SetMember : SimulatedPod
             _link = null;
         if (_link is null && Now >= _connectAt && !IsSwitchingOver && _world.FindMember(Upstream) is { } upstream)
             Connect(upstream);
-        if (_link is not { Source: var source, IsCopying: var isCopying } || !Delivers(source))
+        if (_link is not { Source: var source, IsCopying: var isCopying })
+            return;
+
+        // After a cut, acknowledgements can arrive while the writes still wait for their retransmission.
+        if (Reaches(source))
+            _acknowledgedAt = Now;
+        if (!Delivers(source))
             return;
         _heardAt = Now;
         if (isCopying && Now < _readyAt)

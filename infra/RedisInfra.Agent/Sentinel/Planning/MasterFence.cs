@@ -40,7 +40,7 @@ public static class MasterFence
     /// </summary>
     public static TimeSpan? ProofAge(MemberReport self, SentinelObservation set)
     {
-        var acknowledging = self is { Phase: MemberPhase.Running, IsMaster: true } ? self.InSync ?? [] : [];
+        var acknowledging = self is { Phase: MemberPhase.Running, IsMaster: true } ? self.KeepingUp : [];
         var silences = set.Witnesses.Where(witness => set.Roster.Counts(witness.Host))
             .Select(witness => SilenceAt(witness, self, hasAcknowledgements: acknowledging.Count > 0))
             .OfType<TimeSpan>().Order();
