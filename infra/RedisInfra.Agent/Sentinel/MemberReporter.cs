@@ -68,7 +68,7 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
 
     private bool IsDue(long timestamp) => files.Pod.Time.GetElapsedTime(timestamp) >= MasterFence.MinSilence;
 
-    /// <summary>Forgets the offsets that are no longer needed, and those of another history.</summary>
+    /// <summary>Forgets the offsets that are no longer needed, and all if the replication ID changed.</summary>
     private void NoteOffset(MemberReport report, long neededSince)
     {
         var isSameHistory = report.ReplicationId == LastRunning.ReplicationId;
