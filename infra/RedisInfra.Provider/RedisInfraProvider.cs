@@ -37,7 +37,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     {
         var log = new EngineLog(engine);
         _guard = new IdentityGuard(environment, log);
-        environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync };
+        environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync, Declared = new() };
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [
@@ -103,6 +103,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
         var response = await ResourceFor(request.Type).CheckAsync(request, cancellationToken);
         response.Inputs = StateFormat.Stamp(response.Inputs!);
+        _environment.Declared.Add(request.Urn, request.Type, PropertyBag.Empty.AddRange(response.Inputs));
         return response;
     }
 
@@ -147,8 +148,23 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task Delete(DeleteRequest request, CancellationToken cancellationToken)
     {
         StateFormat.Require(request.Name, request.Type, request.OldInputs);
+        if (IsStillDeclared(request))
+            return;
         using var stop = StopWithEngine(cancellationToken);
         await _guard.DeleteAsync(request, () => ResourceFor(request.Type).DeleteAsync(request, stop.Token), stop.Token);
+    }
+
+    /// <summary>
+    /// Whether the resource is only deleted because something like <c>--replace</c> has forced its replacement. The new
+    /// resource then stands for the same objects and servers.
+    /// </summary>
+    private bool IsStillDeclared(DeleteRequest request)
+    {
+        if (_environment.Declared.InputsOf(request.Urn) is not { } inputs)
+            return false;
+        var diff = ResourceFor(request.Type).Diff(
+            new DiffRequest(request.Urn, request.Id, request.OldOutputs, inputs, [], request.OldInputs));
+        return diff.Replaces is null or [] && _guard.IsSameCluster(request.OldOutputs, inputs);
     }
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>

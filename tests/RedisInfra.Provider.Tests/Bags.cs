@@ -12,6 +12,11 @@ internal static class Bags
         ("namespace", new PropertyValue(@namespace)), ("claimPolicy", new PropertyValue(policy)),
         ("claimSelector", new PropertyValue("app.kubernetes.io/instance=cache")));
 
+    /// <summary>The input "kubernetes" of a resource of the deployment "cache" that keeps or deletes PVCs.</summary>
+    public static PropertyValue Pvcs(string policy) => Map(
+        ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new(policy)),
+        ("claimSelector", new("app.kubernetes.io/instance=cache")));
+
     /// <summary>The input "kubernetes" of a resource that belongs to a deployment.</summary>
     public static PropertyValue Deployment(string name = "cache") =>
         Map(("namespace", new PropertyValue("prod")), ("deployment", new PropertyValue(name)));

@@ -94,7 +94,7 @@ internal sealed class BackupJobs(
         });
 
     private FinalBackup FinalBackupOf(BackupSource source) =>
-        new(scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.LosesDataWhenDeleted);
+        new(scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.Server.LosesDataWhenDeleted);
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {

@@ -39,11 +39,6 @@ internal sealed record BackupSource(
     /// <summary>What follows the name of the deployment in paths: "/pool", or an empty string without a pool.</summary>
     public string Suffix => Pool is null ? "" : $"/{Pool}";
 
-    /// <summary>Whether the data is gone once these servers are deleted. Files on NFS are never deleted.</summary>
-    public bool LosesDataWhenDeleted => Server.Persistence.IsNone
-        || Server.Storage is DataStorage.Ephemeral
-            or DataStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
-
     /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
     public Output<ImmutableArray<string>> LoadArguments => ArgumentsWith("--databases");
 

@@ -3,13 +3,13 @@ using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
 /// <summary>Creates the arguments of Services for all components.</summary>
 internal static class ServiceBuilder
 {
-    private const string PodName = "statefulset.kubernetes.io/pod-name";
     private static readonly Dictionary<string, string> s_skipAwait = new() { ["pulumi.com/skipAwait"] = "true" };
 
     /// <summary>
@@ -73,7 +73,7 @@ internal static class ServiceBuilder
 
     /// <summary>A selector that only selects one pod of a StatefulSet.</summary>
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
-        new(selector, StringComparer.Ordinal) { [PodName] = pod };
+        new(selector, StringComparer.Ordinal) { [StatefulSetPods.NameLabel] = pod };
 
     /// <summary>
     /// The Service for clients. With <paramref name="isAlwaysOpen"/>, it also leads to pods that aren't ready.
@@ -98,7 +98,7 @@ internal static class ServiceBuilder
             metadata.NotAwaited();
             // A Service for a single pod is that pod's address, so it works before the pod is ready, like the pod's DNS
             // name.
-            spec.PublishNotReadyAddresses = selector.Any(label => label.Key == PodName);
+            spec.PublishNotReadyAddresses = selector.Any(label => label.Key == StatefulSetPods.NameLabel);
         }
 
         foreach (var (index, port) in ports.Index())

@@ -13,6 +13,8 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
 
     protected override string DeploymentName => Args.Pool?.Scope.Name ?? Name;
 
+    protected override string? Group => Args.Pool?.Ring;
+
     public string MasterName => Args.MasterName ?? Name;
 
     public string SentinelName => SentinelWorkload(Name);

@@ -9,6 +9,10 @@ internal interface IRedisServer
     RedisPersistence Persistence { get; }
     RedisResourcesArgs Resources { get; }
     ContainerResources EffectiveResources => Resources.OrServerDefaults();
+
+    /// <summary>Whether the data is gone once these servers are deleted. Files on NFS are never deleted.</summary>
+    bool LosesDataWhenDeleted => Persistence.IsNone
+        || Storage is DataStorage.Ephemeral or DataStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
     Input<int>? MaxMemoryPercent { get; }
     bool MemoryGuard { get; }
     RedisMaxMemoryPolicy MaxMemoryPolicy { get; }

@@ -16,7 +16,7 @@ public abstract class RedisComponent : ComponentResource
 {
     private protected RedisComponent(
         string type, string name, RedisComponentArgs args, ComponentResourceOptions? options)
-        : base(type, name, args, options)
+        : base(type, name, args, TransformGuard.AddTo(options))
     {
     }
 

@@ -73,15 +73,17 @@ internal abstract class RedisScope(ComponentTarget target) : ComponentScope(targ
     }
 
     /// <summary>The arguments of a drain or a topology that logs in at the servers as the provider's user.</summary>
-    public TopologyArgs TopologyArgsFor<TSpec>(Output<TSpec> spec, ServerVolume? data)
+    public TopologyArgs TopologyArgsFor<TSpec>(Output<TSpec> spec, ServerVolume? data, string? group = null)
         where TSpec : ITopologySpec<TSpec>
     {
         var args = TopologyArgs.Create(spec, this);
         args.Username = SystemUser.Provider.Name;
         args.Password = Credentials.PasswordOf(SystemUser.Provider);
-        args.Kubernetes = data is null
+        var target = data is null
             ? Kubernetes
             : VolumeBuilder.Access(this, data.PvcLabels, data.Storage, caSecret: Credentials.CaSecret);
+        target.Group ??= Inputs.Optional(group);
+        args.Kubernetes = target;
         return args;
     }
 }

@@ -24,6 +24,15 @@ internal static class Acceptance
                     + "keep the PVCs after a deletion. See docs/how-to/environments.md#protect-the-data.");
         }
 
+        if (options?.DeletedWith is not null && NeedsFinalBackup(args))
+        {
+            rules.Add(
+                ArgumentErrors.UnsupportedSetting, argument: null,
+                "The component has the option DeletedWith, and needs a backup before it is deleted.",
+                cause: "Pulumi would delete it without calling RedisInfra, so the final backup would be skipped.",
+                remedy: "Remove the option, or set Backups.BeforeChanges to false.");
+        }
+
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
         var name = StackCluster.NamespaceOf(args.Namespace, rules);
         var plain = rules.ToList();
@@ -60,6 +69,10 @@ internal static class Acceptance
                 Log.Warn(warning.ToString(), component);
         }
     }
+
+    private static bool NeedsFinalBackup(ComponentArgs args) =>
+        args is RedisComponentArgs { Backups.BeforeChanges: true } redis
+        && redis.Servers.Any(server => server.LosesDataWhenDeleted);
 
     /// <summary>
     /// Pulumi shows a ResourceException as an error of the component, without a stack trace. All other exceptions

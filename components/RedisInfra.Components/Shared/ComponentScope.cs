@@ -33,6 +33,11 @@ internal abstract class ComponentScope(ComponentTarget target)
     /// <summary>The <see cref="Name"/> of <see cref="TopComponent"/>.</summary>
     protected virtual string DeploymentName => Name;
 
+    /// <summary>
+    /// The <see cref="KubernetesTargetArgs.Group"/> of the servers; null if it is the whole deployment.
+    /// </summary>
+    protected virtual string? Group => null;
+
     /// <summary>The component.</summary>
     public ComponentResource Parent => target.Parent;
 
@@ -72,6 +77,7 @@ internal abstract class ComponentScope(ComponentTarget target)
     {
         Namespace = Namespace,
         Deployment = DeploymentName,
+        Group = Inputs.Optional(Group),
         Labels = Args.DeclaredLabels,
         Context = Access.Context,
         Kubeconfig = Access.Kubeconfig,
@@ -121,6 +127,7 @@ internal abstract class ComponentScope(ComponentTarget target)
             Protect = false,
             ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect, Inventory.Add },
         };
+        options.ResourceTransformations.Add(TransformGuard.MarkChild(this));
         if (Args.Stopped)
             options.ResourceTransformations.Add(StoppedChildren.Transform);
         if (Args.Pod.StartTimeout is not null)

@@ -26,6 +26,7 @@ internal sealed class Inventory
     private readonly List<ResourceTransformationArgs> _children = [];
     private readonly List<DeclaredObject> _providerObjects = [];
     private readonly List<string> _restores = [];
+    private readonly SortedSet<string> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _sizes = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
 
@@ -74,6 +75,9 @@ internal sealed class Inventory
     /// <summary>Adds the name that the record of a restore would have.</summary>
     public void AddRestore(string name) => _restores.Add(name);
 
+    /// <summary>Adds one of the <see cref="Declaration.Groups"/>.</summary>
+    public void AddGroup(string name) => _groups.Add(name);
+
     /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>
     public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
 
@@ -115,6 +119,7 @@ internal sealed class Inventory
             Redundancy = Redundancy,
             RequiresTls = RequiresTls,
             Restores = _restores is [] ? null : _restores,
+            Groups = _groups.Count == 0 ? null : [.. _groups],
             IsStopped = IsStopped,
             StartTimeout = StartTimeout,
             StoppedPvcs = IsStopped ? [.. Costs.PvcNames] : null,

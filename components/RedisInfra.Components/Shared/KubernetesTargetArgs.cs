@@ -16,6 +16,13 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     [Input("deployment")]
     public Input<string>? Deployment { get; set; }
 
+    /// <summary>
+    /// The name of the servers that are removed together: a pool, the StatefulSet of a standalone server, or else the
+    /// whole deployment.
+    /// </summary>
+    [Input("group")]
+    public Input<string>? Group { get; set; }
+
     /// <summary>The user's labels for the objects that the provider creates.</summary>
     [Input("labels")]
     public InputMap<string>? Labels { get; set; }

@@ -29,6 +29,8 @@ internal static class RedisStandaloneWorkloads
         var set = new ServerSet(scope, "server", scope.Name, scope.PodSelector, [scope.Folder], template)
         {
             Kind = $"{args.Workload}",
+            // On ephemeral storage, a Deployment can take the place of the StatefulSet.
+            Group = scope.Folder,
             Volumes = [data],
             Persists = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone,
         };
@@ -40,7 +42,8 @@ internal static class RedisStandaloneWorkloads
 
         options.DependsOn.Add(ServiceBuilder.DeclareNodes(
             scope, set.Selector, args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()));
-        var statefulSet = set.Declare(set.Spec(replicas: 1), options);
+        scope.Inventory.AddGroup(scope.Folder);
+        var statefulSet = set.DeclareSingle(options);
         return Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], moves: null);
     }
 
@@ -50,7 +53,11 @@ internal static class RedisStandaloneWorkloads
         var spec = Workloads.DeploymentSpec(set.Selector, replicas: 1, set.Template);
         // Two servers that use the same files would overwrite each other's data.
         spec.Strategy = new DeploymentStrategyArgs { Type = "Recreate" };
-        return new(scope.ChildName("server"), new DeploymentArgs { Metadata = set.Metadata(), Spec = spec }, options);
+        options.ResourceTransformations.Add(TransformGuard.MarkServers(scope));
+        var args = new DeploymentArgs { Metadata = set.Metadata(size: Output.Create(1)), Spec = spec };
+        var deployment = new KubernetesDeployment(scope.ChildName("server"), args, options);
+        TransformGuard.CheckOutputs(scope, deployment);
+        return deployment;
     }
 
     private static IReadOnlyList<Resource> DeclareVolume(RedisStandaloneScope scope, ServerVolume data)

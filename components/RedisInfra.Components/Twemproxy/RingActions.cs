@@ -14,7 +14,7 @@ internal static class RingActions
         // Shards with replicas manage their own PVCs.
         var data = ring.HasReplicas ? null : ring.Data;
         var pool = ring.Args;
-        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), data);
+        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), data, group: ring.WorkloadName);
         args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
         if (Inputs.Joined(pool.AllowDataLoss) is { } consent)
             args.AllowDataLoss = consent;

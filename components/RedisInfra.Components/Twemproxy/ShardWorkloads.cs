@@ -25,6 +25,7 @@ internal static class ShardWorkloads
 
     private static Topology DeclareRing(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Resource[] neededByPods)
     {
+        scope.Inventory.AddGroup(ring.WorkloadName);
         var drain = new Drain(
             scope.ChildName($"{ring.Name}-drain"), RingActions.Args(scope, ring),
             scope.ProtectedChild(scope.Credentials.Secret));
@@ -75,6 +76,7 @@ internal static class ShardWorkloads
         var pods = ring.Shards.Select(shard => shard.Pod).ToList();
         return new ServerSet(scope, ring.Name, ring.WorkloadName, selector, pods, template)
         {
+            Group = ring.WorkloadName,
             Guard = pod.Guard,
             Volumes = [data],
             Persists = !ring.Args.Persistence.IsNone,

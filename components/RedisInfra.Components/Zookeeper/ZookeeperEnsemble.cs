@@ -22,7 +22,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     /// <exception cref="ResourceException">Arguments break rules. The message contains all findings, and no object is
     /// declared.</exception>
     public ZookeeperEnsemble(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options = null)
-        : base(Token, name, args, options)
+        : base(Token, name, args, TransformGuard.AddTo(options))
     {
         args = ExistingPassword.Resolve(this, args);
         var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);

@@ -30,7 +30,8 @@ internal static class FinalBackupEffects
         foreach (var deployment in deletions.GroupBy(step => step.Deployment))
         {
             var checks = deployment.Where(step => step.Type == BackupCheck).ToList();
-            var backups = deployment.Where(step => step.Type == HealthCheck).SelectMany(BackupsOf).ToList();
+            var backups = deployment.Where(step => step.Type == HealthCheck)
+                .SelectMany(check => BackupsOf(check, deletions)).ToList();
             var losesData = removals.Any(
                 effect => effect.Kind == EffectKind.DataLoss && effect.Deployment == deployment.Key);
             var isRemoved = deployment.Any(step => step.Type == Preflight);
@@ -43,12 +44,18 @@ internal static class FinalBackupEffects
         }
     }
 
-    private static IEnumerable<Effect> BackupsOf(PlannedStep healthCheck)
+    private static IEnumerable<Effect> BackupsOf(PlannedStep healthCheck, List<PlannedStep> deletions)
     {
         if (Value(healthCheck.OldInputs, FinalBackup.InputName) is not JsonArray backups)
             return [];
-        return SpecJson.Read<FinalBackup[]>(backups).Where(backup => backup.IsNeeded)
-            .Select(backup => FinalBackups.EffectOf(backup, NamespaceOf(healthCheck)));
+        var needed = SpecJson.Read<FinalBackup[]>(backups).Where(backup => backup.IsNeeded);
+        // A component can't see this option if it inherits it from a parent.
+        if (deletions.Find(step => step.Urn == healthCheck.DeletedWith) is not { } owner)
+            return needed.Select(backup => FinalBackups.EffectOf(backup, NamespaceOf(healthCheck)));
+        return needed.Select(backup => new Effect(
+            EffectKind.DataLoss,
+            $"no backup of {backup.Name} is taken, because it has the option DeletedWith for {TitleOf(owner.Urn)}; if "
+            + $"you need its keys, first run redisinfra backup run {DeployedBackups.NameOf(backup.CronJob)}"));
     }
 
     /// <summary>Says why no backup is taken of a deployment that has backups, and how the user can get one.</summary>

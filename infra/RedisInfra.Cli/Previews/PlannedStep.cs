@@ -40,9 +40,12 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>The properties that require the replacement.</summary>
     public IReadOnlyList<string> Reasons { get; init; } = [];
 
-    /// <summary>Whether a StatefulSet is only replaced for larger PVCs. Its pods keep running.</summary>
+    /// <summary>
+    /// Whether a StatefulSet is only replaced for the sizes or classes of its PVCs, as Volumes expects.
+    /// </summary>
     public bool OnlyGrowsPvcs => Reasons.Count > 0
-        && Reasons.All(path => path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal));
+        && Reasons.All(path => path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal))
+        && JsonNode.DeepEquals(FixedPartOfPvcs(OldInputs), FixedPartOfPvcs(NewInputs));
 
     /// <summary>The names of the changed inputs.</summary>
     public IReadOnlyList<string> ChangedInputs =>
@@ -53,6 +56,11 @@ internal sealed record PlannedStep(JsonNode Json)
 
     /// <summary>Whether a deletion only removes the resource from the state.</summary>
     public bool IsRetained => (bool?)Json["oldState"]?["retainOnDelete"] is true;
+
+    /// <summary>
+    /// The URN of the resource whose deletion makes Pulumi skip this deletion; null if there is none.
+    /// </summary>
+    public string? DeletedWith => (string?)Json["oldState"]?["deletedWith"];
 
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
     public Durability? OldDurability => DurabilityIn(OldInputs);
@@ -86,6 +94,18 @@ internal sealed record PlannedStep(JsonNode Json)
         Value(map, path) is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 
     private static string[] TypesIn(string urn) => urn.Split("::") is [_, _, var types, ..] ? types.Split('$') : [""];
+
+    private static JsonArray FixedPartOfPvcs(JsonNode? statefulSet)
+    {
+        var templates = Value(statefulSet, "spec", "volumeClaimTemplates")?.DeepClone() as JsonArray ?? [];
+        foreach (var spec in templates.Select(template => Value(template, "spec")).OfType<JsonObject>())
+        {
+            spec.Remove("resources");
+            spec.Remove("storageClassName");
+        }
+
+        return templates;
+    }
 
     private static Durability? DurabilityIn(JsonNode? inputs) =>
         DurabilityAnnotation.Parse(Text(inputs, "metadata", "annotations", DurabilityAnnotation.Key));

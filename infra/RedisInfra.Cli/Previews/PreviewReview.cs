@@ -58,7 +58,7 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
     public PreviewReport Review(PreviewDocument preview, PreviewReport known)
     {
         var effects = PreviewEffects.In(preview, known.Effects).ToLookup(IsUnwanted);
-        var refusals = Removals.RenamesIn(preview).ToList();
+        var refusals = Removals.RenamesIn(preview).Concat(Removals.UnpreparedReplacementsIn(preview)).ToList();
         if (effects[true].Any())
         {
             var text = $"The preview shows these effects:\n    {string.Join("\n    ", effects[true])}\n";

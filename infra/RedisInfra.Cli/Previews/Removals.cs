@@ -14,10 +14,12 @@ namespace RedisInfra.Cli.Previews;
 internal static class Removals
 {
     private const string Preflight = $"{PlannedStep.OwnTypePrefix}Preflight";
+    private const string HealthCheck = $"{PlannedStep.OwnTypePrefix}HealthCheck";
     private const string Drain = $"{PlannedStep.OwnTypePrefix}Drain";
     private const string Volumes = $"{PlannedStep.OwnTypePrefix}Volumes";
     private const string RedisCluster = $"{PlannedStep.OwnTypePrefix}RedisCluster";
     private const string TwemproxyPool = $"{PlannedStep.OwnTypePrefix}TwemproxyPool";
+    private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const string Pvc = "kubernetes:core/v1:PersistentVolumeClaim";
 
     /// <summary>The effects of removed deployments and pools, and of replaced PVCs and workloads.</summary>
@@ -26,7 +28,7 @@ internal static class Removals
         var deletionsByDeployment = preview.Steps
             .Where(step => step is { Op: "delete", Component.Length: > 0 })
             .GroupBy(step => step.Deployment);
-        var removals = deletionsByDeployment.Where(deletions => deletions.Any(RemovesServers)).Select(EffectOfRemoval);
+        var removals = deletionsByDeployment.Where(RemovesServers).Select(EffectOfRemoval);
         var replacements = preview.Steps.Where(step => step.Replaces).SelectMany(EffectsOfReplacement);
         return removals.Concat(replacements);
     }
@@ -46,6 +48,34 @@ internal static class Removals
             yield return CommandLineErrors.Rename.At(
                 NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
         }
+    }
+
+    /// <summary>
+    /// A refusal for each StatefulSet with data that is replaced without its Volumes having prepared that.
+    /// </summary>
+    public static IEnumerable<Diagnostic> UnpreparedReplacementsIn(PreviewDocument preview)
+    {
+        // A deployment that is created again in another Kubernetes cluster has no pods there yet.
+        var moved = preview.Steps.Where(step => step is { Type: Preflight, Replaces: true })
+            .Select(step => step.Deployment).ToHashSet();
+        var replacements = preview.Steps
+            .Where(step => step is { Type: StatefulSet, Replaces: true, OldDurability: not null, Reasons: [_, ..] })
+            .Where(step => !moved.Contains(step.Deployment))
+            .GroupBy(step => step.Urn);
+        foreach (var steps in replacements)
+        {
+            var set = steps.First();
+            if (!set.OnlyGrowsPvcs)
+                yield return Unprepared(set, $"Pulumi would replace it because of {Amounts.List(set.Reasons)}.");
+            else if (set.Op == "create-replacement" && steps.Any(step => step.Op == "delete-replaced"))
+                yield return Unprepared(set, "Pulumi would delete it after its replacement, which has the same name.");
+        }
+
+        static Diagnostic Unprepared(PlannedStep set, string text) => ArgumentErrors.UnsupportedSetting.At(
+            $"StatefulSet {set.Name}", text,
+            cause: "RedisInfra only replaces a StatefulSet with data for larger PVCs, and then deletes it first.",
+            remedy: "Remove the transform or the option that causes this. To restart the pods, run "
+                + "`redisinfra restart`. To label PVCs, use the setting `labels`.");
     }
 
     /// <summary>Each deployment has one Preflight, and each pool has one Drain.</summary>
@@ -73,18 +103,19 @@ internal static class Removals
     private static bool IsDrain(PlannedStep step, string kind) =>
         step.Type == Drain && PlannedStep.Text(step.NewInputs ?? step.OldInputs, "kind") == kind;
 
-    /// <summary>Whether a deletion takes servers away without moving their keys first.</summary>
-    private static bool RemovesServers(PlannedStep deletion)
+    /// <summary>
+    /// Whether the deletions of one deployment take servers away without moving their keys first. The pods of a removed
+    /// shard are only deleted after their drain, unless the deletion of the HealthCheck has released them.
+    /// </summary>
+    private static bool RemovesServers(IEnumerable<PlannedStep> deletions)
     {
-        if (IsDrain(deletion, ClusterSpec.Kind) || IsPoolDrain(deletion))
+        if (deletions.Any(step => IsDrain(step, ClusterSpec.Kind) || IsPoolDrain(step)))
             return true;
 
-        // As long as the Drain of a cluster or pool stays, it moves the keys of removed shards first.
-        if (deletion.Component is RedisCluster or TwemproxyPool)
+        var hasShards = deletions.First().Component is RedisCluster or TwemproxyPool;
+        if (hasShards && !deletions.Any(step => step.Type == HealthCheck))
             return false;
-
-        var isWorkloadWithData = deletion.OldDurability is not null;
-        return isWorkloadWithData || DeletesPvcs(deletion);
+        return deletions.Any(step => step.OldDurability is not null || DeletesPvcs(step));
     }
 
     private static PreviewEffect EffectOfRemoval(IGrouping<string, PlannedStep> deletions)
@@ -112,7 +143,8 @@ internal static class Removals
     {
         if (step.Type == Pvc && DeletesPvcs(step))
             yield return new(EffectKind.DataLoss, step.Deployment, $"PVC {step.Name} is replaced by an empty one");
-        if (KeepsDataInPods(step) && !step.OnlyGrowsPvcs)
+        // The pods of a StatefulSet outlive it.
+        if (KeepsDataInPods(step) && step.Type != StatefulSet)
         {
             yield return new(
                 EffectKind.DataLoss, step.Deployment,

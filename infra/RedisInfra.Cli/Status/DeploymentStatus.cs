@@ -78,7 +78,10 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         if (deployment.FormatError is { } unreadable)
             return Unknown(deployment, [unreadable]);
         if (deployment is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
-            return Unknown(deployment, [CommandLineErrors.FirstUpdateUnfinished.At(deployment.Name)]);
+        {
+            var orphans = await FindOrphansAsync(deployment, cancellationToken);
+            return Unknown(deployment, [CommandLineErrors.FirstUpdateUnfinished.At(deployment.Name), .. orphans]);
+        }
 
         try
         {
@@ -94,6 +97,25 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
 
             var text = $"Kubernetes couldn't be asked: {failure.Message.TrimEnd('.')}.";
             return Unknown(deployment, [HealthErrors.ObjectsUnchecked.At(deployment.Name, text)]);
+        }
+    }
+
+    /// <summary>A deletion that has stopped half way can leave pods without their StatefulSet.</summary>
+    private static async Task<IEnumerable<Diagnostic>> FindOrphansAsync(
+        DeployedComponent deployment, CancellationToken cancellationToken)
+    {
+        if (deployment is not { Location: { Identity: not null } location, Declaration: { } declaration })
+            return [];
+        try
+        {
+            var observation = await location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
+            var orphans = OrphanRules.Check(declaration, observation, new PodRoster(declaration, observation.Pods));
+            return Finding.Merge(orphans).Select(finding => finding.ToDiagnostic());
+        }
+        catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
+        {
+            // The status is unknown anyway.
+            return [];
         }
     }
 

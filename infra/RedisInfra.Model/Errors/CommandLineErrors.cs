@@ -79,7 +79,7 @@ public static class CommandLineErrors
     public static readonly DiagnosticDescriptor FirstUpdateUnfinished = new(
         "RI6062",
         Text: "The servers of the deployment couldn't be checked.",
-        Cause: "Its first update hasn't succeeded yet.",
+        Cause: "Its first update hasn't succeeded yet, or its deletion has begun.",
         Remedy: "Run `up` again, which continues the update.");
 
     public static readonly DiagnosticDescriptor ProgramMissing = new(

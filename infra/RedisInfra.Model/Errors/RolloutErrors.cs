@@ -26,6 +26,15 @@ public static class RolloutErrors
             + "docs/reference/storage.md#slow-snapshots.",
         Severity.Warning);
 
+    public static readonly DiagnosticDescriptor NotReleased = new(
+        "RI4673",
+        Text: "Pulumi would remove pods with data that weren't drained, while their deployment or pool isn't being "
+            + "removed. The pods keep running.",
+        Cause: "An option such as `--continue-on-error` or `--target` has skipped a step, or has gone on after it "
+            + "failed.",
+        Remedy: "Run `redisinfra up` without such options. It drains and removes the pods, or adopts them if you "
+            + "declare them again. If Pulumi then reports an integrity error, run `pulumi state repair` first.");
+
     public static readonly DiagnosticDescriptor RestartNotSafe = new(
         "RI4675",
         Text: "It isn't safe to restart a pod now.",

@@ -100,6 +100,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. causes,
             .. new CertificateRules(observation, roster).Check(),
             .. new ExclusivityRules(declaration, observation, roster).Check(),
+            .. OrphanRules.Check(declaration, observation, roster),
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
             .. workingPods.Select(pod => FlushNotes.For(declaration, pod)).OfType<Finding>(),

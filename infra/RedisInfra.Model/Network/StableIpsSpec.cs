@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Network;
 
@@ -17,7 +18,7 @@ public sealed record StableIpsSpec(
     /// <summary>On AWS, members only reach the Service if its selector has the label of their egress rule.</summary>
     public static Dictionary<string, string> SelectorOf(string pod) => new()
     {
-        ["statefulset.kubernetes.io/pod-name"] = pod,
+        [StatefulSetPods.NameLabel] = pod,
         ["app.kubernetes.io/managed-by"] = "redisinfra",
     };
 }

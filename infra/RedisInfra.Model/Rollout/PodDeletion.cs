@@ -51,6 +51,39 @@ public static class PodDeletion
         pod is { IsReady: true, IsOnlyMember: false, Server: RedisServer server }
         && (needsCopy ? server.CanSwitchOver : server.CanFailOver);
 
+    /// <summary>
+    /// Whether a pod may be deleted for good, while its deployment or pool stays. No pod takes its place, so neither
+    /// files on a volume nor a copy in another pod of its StatefulSet count.
+    /// </summary>
+    /// <param name="isDrained">Whether a drain has released the pod. That includes the consent to any loss.</param>
+    public static bool IsRemovable(PodData pod, bool isDrained) => pod.Server switch
+    {
+        // A member of a Redis Cluster that owns slots has been given them after its drain.
+        RedisServer { Slots.Count: > 0 and < SlotRange.SlotCount } => false,
+        _ when isDrained => true,
+        RedisServer server => server is { IsEmpty: true, IsLoading: false, Slots.IsEmpty: true },
+        Stopped => !pod.WasReady,
+        _ => false,
+    };
+
+    /// <summary>The refusal to delete pods for which <see cref="IsRemovable"/> is false.</summary>
+    public static Diagnostic RemovalRefusal(IReadOnlyList<PodData> pods) => RolloutErrors.NotReleased.At(
+        Amounts.List(pods.Select(pod => pod.Name)),
+        "Pulumi has deleted the StatefulSet of these pods, but the pods keep running.",
+        cause: $"They weren't drained, and {Amounts.List(pods.Select(WhyNeeded))}.");
+
+    /// <summary>The refusal to go on when it isn't known which pods must stay.</summary>
+    public static Diagnostic FailedDrainRefusal(string deployment) => RolloutErrors.NotReleased.At(
+        deployment, "The run stops here, before Pulumi deletes anything.",
+        cause: "An earlier step has failed, so it isn't known which pods may be removed.",
+        remedy: "Correct the cause of that failure, and run up again.");
+
+    /// <summary>The refusal to let a StatefulSet shrink by pods that no drain has released.</summary>
+    public static Diagnostic ShrinkRefusal(IEnumerable<string> pods) => RolloutErrors.NotReleased.At(
+        Amounts.List(pods), "The StatefulSet would shrink by these pods, so it wasn't changed.",
+        cause: "They weren't drained, for example because the Drain was replaced in the same run.",
+        remedy: "Declare the previous size and run up. Then scale in again, without options such as --replace.");
+
     /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {
@@ -84,6 +117,12 @@ public static class PodDeletion
             cause: CauseOfRefusal(pod),
             remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
                 + "keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
+
+    private static string WhyNeeded(PodData pod) => pod.Server switch
+    {
+        RedisServer { IsLoading: false } server => $"{pod.Name} has {Amounts.Count(server.Summary.Keys, "key")}",
+        _ => $"{pod.Name} doesn't say what it has",
+    };
 
     private static string CauseOfRefusal(PodData pod)
     {

@@ -2,17 +2,20 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Model.Storage;
 
-/// <summary>The PVCs of a workload.</summary>
+/// <summary>The pods and the PVCs of a workload with data.</summary>
 /// <param name="Workload">The name of the StatefulSet, or of the single server.</param>
-/// <param name="Pods">The pods that get a PVC from each template; empty for a single server.</param>
-/// <param name="Claims">The PVC templates, or the PVC of the single server.</param>
+/// <param name="Pods">The pods of the StatefulSet, each with a PVC from each template.</param>
+/// <param name="Claims">The PVC templates, which may be none, or the PVC of the single server.</param>
 public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, ImmutableArray<DeclaredPvc> Claims)
 {
     /// <summary>The labels of a single server's PVC. An existing PVC must have them.</summary>
     public IReadOnlyDictionary<string, string>? Labels { get; init; }
 
+    /// <summary>The label selector of the StatefulSet's pods; null for the PVC of a single server.</summary>
+    public string? Selector { get; init; }
+
     /// <summary>Whether a StatefulSet creates the PVCs. Otherwise the provider does.</summary>
-    public bool HasSet => Pods.Length > 0;
+    public bool HasSet => Labels is null;
 
     /// <summary>The PVCs in messages.</summary>
     public string Where => $"volumes of \"{Workload}\"";

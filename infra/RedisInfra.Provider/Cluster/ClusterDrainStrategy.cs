@@ -22,7 +22,7 @@ namespace RedisInfra.Provider.Cluster;
 /// The Drain of a Redis Cluster: moves slots and master roles away from members before their pods are removed.
 /// </summary>
 internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<ClusterSpec>(new PvcKeeper(environment, log))
+    : DrainStrategy<ClusterSpec>(environment, log)
 {
     private const string MovingData = "the slots and keys that move";
 
@@ -54,21 +54,21 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
     protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        await environment.TryAsync(
-            Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(environment, change, deadline),
+        await Environment.TryAsync(
+            Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(Environment, change, deadline),
             cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
             return;
-        var shown = ShownMoves.OfDrain(environment, change.Urn, change.Inputs);
+        var shown = ShownMoves.OfDrain(Environment, change.Urn, change.Inputs);
         await shown.KeepAsync(target: null, cancellationToken);
         await PreviewAsync(change, change.OldInputs!, request with { Target = shown.Saved }, shown, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
+    protected override async Task DrainAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        await AbsentMembers.RefuseResizeAsync(environment, change, cancellationToken);
+        await AbsentMembers.RefuseResizeAsync(Environment, change, cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
 
@@ -80,8 +80,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
         var old = change.OldInputs!;
         var staying = old.Spec.Pods.Intersect(change.Inputs.Spec.Pods).ToHashSet();
-        await new MoveGuard(environment, log, change, old).RunAsync(
-            staying, stop => DrainAsync(change, old, request, stop),
+        await new MoveGuard(Environment, Log, change, old).RunAsync(
+            staying, stop => RemoveMembersAsync(change, old, request, stop),
             "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
     }
 
@@ -95,7 +95,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     private async Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken)
     {
         await using var session = await TopologySession.OpenAsync(
-            environment, inputs, Timeouts.Read, cancellationToken);
+            Environment, inputs, Timeouts.Read, cancellationToken);
         var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
         return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
     }
@@ -109,15 +109,15 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         if (change.OldInputs is null)
             return;
         var before = change.OldInputs with { Access = change.Inputs.Access };
-        var hasOpenSlots = await environment.AskAsync(
+        var hasOpenSlots = await Environment.AskAsync(
             Timeouts.Plan, deadline => HasOpenSlotsAsync(before, deadline), cancellationToken);
         if (!hasOpenSlots)
             return;
         await using var session = await TopologySession.OpenAsync(
-            environment, before, Timeouts.Update, cancellationToken);
+            Environment, before, Timeouts.Update, cancellationToken);
         try
         {
-            var options = MoveLine.Options(log, change);
+            var options = MoveLine.Options(Log, change);
             await StoppedMove.FinishAsync(
                 session.Connections, before.Spec.Desired, dead: [], options, cancellationToken);
         }
@@ -125,7 +125,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             when (exception is MoveStoppedException or DiagnosticException
                 && !cancellationToken.IsCancellationRequested)
         {
-            await log.WarnAsync(change.Urn, exception.Message);
+            await Log.WarnAsync(change.Urn, exception.Message);
         }
     }
 
@@ -147,58 +147,58 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         };
     }
 
-    private async Task DrainAsync(
+    private async Task RemoveMembersAsync(
         Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         await using var session = await TopologySession.OpenAsync(
-            environment, before, change.Inputs, Timeouts.Update, cancellationToken);
+            Environment, before, change.Inputs, Timeouts.Update, cancellationToken);
         var options = new DrainOptions
         {
-            ExpectedFingerprint = await environment.PlanFile.FindShownAsync(urn, PlanKey(before), cancellationToken),
-            Report = message => log.Progress(urn, message),
-            StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
-            Moves = MoveLine.Options(log, change),
-            Agents = session.Client?.Switchovers(environment),
+            ExpectedFingerprint = await Environment.PlanFile.FindShownAsync(urn, PlanKey(before), cancellationToken),
+            Report = message => Log.Progress(urn, message),
+            StepDone = step => Log.Progress(urn, DrainFormatter.Step(step)),
+            Moves = MoveLine.Options(Log, change),
+            Agents = session.Client?.Switchovers(Environment),
         };
-        var target = await ShownMoves.OfDrain(environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
+        var target = await ShownMoves.OfDrain(Environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
         request = request with { Target = target };
         var leaving = request.Leaving.Select(member => member.Name);
         await SeedPods.SetAsync(session.Client, leaving, isSeed: false, cancellationToken);
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
-        await log.InfoAsync(urn, Summary(outcome, request));
+        await Log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
-            await log.WarnAsync(urn, Unreached(request, outcome.Unreached).ToString());
+            await Log.WarnAsync(urn, Unreached(request, outcome.Unreached).ToString());
     }
 
     private Task PreviewAsync(
         Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request, ShownMoves shown,
         CancellationToken cancellationToken) =>
-        environment.TryAsync(
+        Environment.TryAsync(
             Timeouts.Plan,
             async cancellationToken =>
             {
                 await using var session = await TopologySession.OpenAsync(
-                    environment, before, change.Inputs, Timeouts.Preview, cancellationToken);
+                    Environment, before, change.Inputs, Timeouts.Preview, cancellationToken);
                 var plan = await PlanAsync(session, request, cancellationToken);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 await shown.KeepResultAsync(plan.Moves, cancellationToken);
                 // The fingerprint of a followed plan doesn't count, so that the plan still runs after a failover.
-                await environment.PlanFile.SaveAsync(change.Urn, PlanKey(before), plan.Fingerprint, cancellationToken);
+                await Environment.PlanFile.SaveAsync(change.Urn, PlanKey(before), plan.Fingerprint, cancellationToken);
                 var lines = DrainFormatter.Lines(plan, request, ShownMoves.Hint);
                 if (plan.Refusals.IsEmpty)
-                    await log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
+                    await Log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 else
-                    await log.WarnAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
+                    await Log.WarnAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 if (plan.Moves is RebalanceResult.NotReady waiting)
-                    await log.UncheckedAsync(change.Urn, MovingData, new FailureReason(waiting.Reason));
+                    await Log.UncheckedAsync(change.Urn, MovingData, new FailureReason(waiting.Reason));
             },
             async why =>
             {
-                await log.InfoAsync(
+                await Log.InfoAsync(
                     change.Urn, EffectKind.Data, $"{DrainFormatter.Who(request)}; unknown until deployed");
-                await log.UncheckedAsync(change.Urn, MovingData, why);
+                await Log.UncheckedAsync(change.Urn, MovingData, why);
             },
             cancellationToken);
 
@@ -210,7 +210,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {
         var drainer = new ClusterDrainer(session.Connections, request);
-        var wait = new Wait("the members to agree", Timeouts.Settle, s_pollInterval, environment.Time);
+        var wait = new Wait("the members to agree", Timeouts.Settle, s_pollInterval, Environment.Time);
         while (true)
         {
             var plan = await drainer.PlanAsync(cancellationToken);
@@ -226,19 +226,19 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     /// </summary>
     private Task RefuseUndeclaredAsync(
         Change<ClusterInputs> change, bool preview, CancellationToken cancellationToken) =>
-        environment.TryAsync(
+        Environment.TryAsync(
             Timeouts.Preview,
             async cancellationToken =>
             {
                 var desired = change.Inputs.Spec.Desired;
                 await using var session = await TopologySession.OpenAsync(
-                    environment, change.Inputs, Timeouts.Preview, cancellationToken);
+                    Environment, change.Inputs, Timeouts.Preview, cancellationToken);
                 var observed = await session.Connections.ObserveAsync(desired, cancellationToken);
                 if (FindUndeclared(desired, observed) is not { } refusal)
                     return;
                 if (!preview)
                     throw new DiagnosticException(refusal);
-                await log.WarnAsync(change.Urn, refusal.ToString());
+                await Log.WarnAsync(change.Urn, refusal.ToString());
             },
             cancellationToken);
 

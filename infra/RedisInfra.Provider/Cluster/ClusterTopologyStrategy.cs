@@ -132,11 +132,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             change.Urn, change.Inputs, change.OldInputs, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
-    {
-        await ReconcileAroundAbsentAsync(change, cancellationToken);
-        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
-    }
+    protected override Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken) =>
+        ReconcileAroundAbsentAsync(change, cancellationToken);
 
     /// <summary>
     /// Reads the live state. An empty id tells the engine that the cluster doesn't exist any more. If members are

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental.Provider;
@@ -14,6 +13,7 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
@@ -23,8 +23,9 @@ namespace RedisInfra.Provider.Health;
 /// redisinfra:index:HealthCheck: comes after all other resources of a deployment, and fails the update if an object
 /// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
 /// It is deleted before all other resources, so a refusal of its deletion keeps all of them. For the same
-/// reason, it takes the backups before the deployment or one of its pools is deleted. It also runs the first check for
-/// held backups, which needs the CronJobs, and reports how an update alters what the deployment costs and holds.
+/// reason, it takes the backups before the deployment or one of its pools is deleted, and then releases their pods. It
+/// also runs the first check for held backups, which needs the CronJobs, and reports how an update alters what the
+/// deployment costs and holds.
 /// </summary>
 internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
@@ -39,20 +40,10 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     private readonly FinalBackups _finalBackups = new(environment, log);
     private readonly FootprintReport _footprint = new(environment, log);
 
-    /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
-    private readonly ConcurrentBag<(Urn Urn, KubeTarget Target)> _created = [];
-
-    /// <summary>The checks that the program of this run declares, by their deployments.</summary>
-    private readonly ConcurrentDictionary<(KubeTarget Target, string? Name), Urn> _declared = new();
-
     protected override Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<Declaration>? inputs, List<CheckFailure> failures,
-        CancellationToken cancellationToken)
-    {
-        if (KubernetesSettings.In(request.NewInputs) is { Deployment: { } name } settings)
-            _declared[(settings.Target, name)] = request.Urn;
-        return _footprint.WriteAsync(request, cancellationToken);
-    }
+        CancellationToken cancellationToken) =>
+        _footprint.WriteAsync(request, cancellationToken);
 
     /// <summary>The deletion of a kept PVC is no drift, so the record of these PVCs causes no update.</summary>
     public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
@@ -68,7 +59,9 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             finding => finding.Action != UpAction.Warn || finding.Level == HealthLevel.Unknown);
         // A CronJob that this update has just created again is as declared, and changes no input of this resource.
         var lacksHoldCheck = observation.FindHoldChecksWithoutResult().Any();
-        return hasWork || lacksHoldCheck;
+        var releases = await new ReleaseRecord(environment, inputs.Kubernetes).ReadAsync(cancellationToken);
+        var hasOtherReleases = releases.ChangesFor(inputs.Kubernetes.Deployment!, inputs.Spec).Any();
+        return hasWork || lacksHoldCheck || hasOtherReleases;
     }
 
     protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>
@@ -109,17 +102,20 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
 
         // The proxies no longer serve these pools, so their backups have the last writes.
         await _finalBackups.TakeAsync(change.Urn, kubernetes, BackupsOfRemovedPools(change), cancellationToken);
-        if (change.IsNew)
-            _created.Add((change.Urn, kubernetes.Target));
+
+        var record = new ReleaseRecord(environment, kubernetes);
+        var releases = await record.ReadAsync(cancellationToken);
+        await record.ChangeAsync(releases.ChangesFor(kubernetes.Deployment!, change.Inputs.Spec), cancellationToken);
+        await new PvcKeeper(environment, log).DeleteReleasedAsync(change.Urn, kubernetes, cancellationToken);
     }
 
     protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         RefuseStillDeclared(urn, inputs.Kubernetes);
-        await RefuseProtectedAsync(inputs, cancellationToken);
-        var isReplaced = _created.Contains((urn, inputs.Kubernetes.Target));
-        if (!isReplaced)
-            await _finalBackups.TakeAsync(urn, inputs.Kubernetes, BackupsOf(inputs), cancellationToken);
+        var record = new ReleaseRecord(environment, inputs.Kubernetes);
+        await record.RefuseProtectedAsync(cancellationToken);
+        await _finalBackups.TakeAsync(urn, inputs.Kubernetes, BackupsOf(inputs), cancellationToken);
+        await record.ChangeAsync([PodReleases.Keep(groups: [])], cancellationToken);
     }
 
     /// <summary>Pulumi doesn't wait for the pods to end. Pods that remain fail the check that follows.</summary>
@@ -181,28 +177,13 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     /// <summary>A component with another URN may have adopted the objects that this deletion would remove.</summary>
     private void RefuseStillDeclared(Urn urn, KubernetesSettings settings)
     {
-        if (!_declared.TryGetValue((settings.Target, settings.Deployment), out var owner) || owner.Equals(urn))
+        if (environment.Declared.Find(Schema.Token, settings).All(urn.Equals))
             return;
         throw new DiagnosticException(ArgumentErrors.Duplicate.At(
             $"{settings.Namespace}/{settings.Deployment}",
             "The state has this deployment twice, and deleting one component would delete the objects of both.",
             remedy: "Find the component that is no longer declared with `pulumi stack --show-urns`, and remove it "
                 + "from the state only: `pulumi state delete --target-dependents URN`."));
-    }
-
-    private async Task RefuseProtectedAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
-    {
-        if (inputs.Kubernetes.Deployment is not { } deployment)
-            return;
-        var mark = inputs.Kubernetes.AddressOf("ConfigMap", "mark");
-        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        var existing = await client.GetAsync(mark, cancellationToken);
-        if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)
-            return;
-        throw new DiagnosticException(KubernetesErrors.Protected.At(
-            deployment,
-            remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
-                + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
     }
 
     /// <summary>The scheduler may have crowded new pods, and an empty volume is the easiest to replace.</summary>

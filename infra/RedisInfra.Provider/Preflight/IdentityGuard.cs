@@ -149,6 +149,14 @@ internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog l
         }
     }
 
+    /// <summary>Whether new inputs lead to the cluster and the namespace that a resource has recorded.</summary>
+    public bool IsSameCluster(PropertyBag oldOutputs, PropertyBag inputs)
+    {
+        if (Recorded(oldOutputs) is not { } state || KubernetesSettings.In(inputs) is not { } settings)
+            return true;
+        return settings.Target == state.Settings.Target || PinOf(settings) == ClusterFate.Successor(state.Identity);
+    }
+
     /// <summary>
     /// True if the settings lead to the recorded cluster. False if the user has said that the cluster is gone, or that
     /// an unreachable cluster may be forgotten. Throws in all other cases.

@@ -18,12 +18,6 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     /// <summary>Serializes changes of the Secret, because each change writes the whole Secret.</summary>
     private static readonly SemaphoreSlim s_writeLock = new(1);
 
-    /// <summary>
-    /// The keys that this run has written, which must not be removed again. When a resource is replaced, the old
-    /// resource is deleted after the new resource has written the same key.
-    /// </summary>
-    private readonly HashSet<(KubeObjectRef Secret, string Key)> _written = [];
-
     /// <summary>The copy of a value; null if there is none.</summary>
     public async Task<string?> FindAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken)
     {
@@ -37,9 +31,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     public Task KeepAsync(KubernetesSettings settings, string key, string value, CancellationToken cancellationToken) =>
         SetAsync(settings, key, value, cancellationToken);
 
-    /// <summary>
-    /// Removes the copy of a value, unless this run has written it. Deletes the Secret when it becomes empty.
-    /// </summary>
+    /// <summary>Removes the copy of a value. Deletes the Secret when it becomes empty.</summary>
     public Task ForgetAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken) =>
         SetAsync(settings, key, value: null, cancellationToken);
 
@@ -60,15 +52,10 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
         async Task ChangeAsync()
         {
             var values = await ReadAsync(settings, cancellationToken);
-            if (value is not null)
-            {
-                values[key] = value;
-                _written.Add((secret, key));
-            }
-            else if (!_written.Contains((secret, key)))
-            {
+            if (value is null)
                 values.Remove(key);
-            }
+            else
+                values[key] = value;
 
             var client = await environment.OpenKubernetes(settings, cancellationToken);
             var manifest = secret.With(DeploymentLabels.Common(settings), "data", ObjectFacts.SecretData(values));

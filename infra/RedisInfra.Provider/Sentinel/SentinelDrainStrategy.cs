@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Sentinel;
 /// comes first.
 /// </summary>
 internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<DeclaredSet>(new PvcKeeper(environment, log))
+    : DrainStrategy<DeclaredSet>(environment, log)
 {
     private readonly SentinelWork _work = new(environment, log);
 
@@ -22,7 +22,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
-        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
         string? shownMaster = null;
@@ -37,30 +37,30 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             $"{FormatLeaving(old, inputs)} leave; the steps before that are unknown until deployed", Plan,
             cancellationToken);
         if (shownMaster is not null)
-            await environment.PlanFile.BindAsync(change.Urn, PlanKey(old), shownMaster, cancellationToken);
+            await Environment.PlanFile.BindAsync(change.Urn, PlanKey(old), shownMaster, cancellationToken);
     }
 
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
-    protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    protected override async Task DrainAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
         if (change.OldInputs is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
 
         var staying = old.Spec.AllPods.Intersect(change.Inputs.Spec.AllPods).ToHashSet();
-        await NodeCheck.For(environment, change.Inputs).GuardAsync(
-            pod => staying.Contains(pod.Name), stop => DrainAsync(change, old, stop), () => "No pod was removed.",
-            cancellationToken);
+        await NodeCheck.For(Environment, change.Inputs).GuardAsync(
+            pod => staying.Contains(pod.Name), stop => RemoveMembersAsync(change, old, stop),
+            () => "No pod was removed.", cancellationToken);
     }
 
     private static string PlanKey(SentinelInputs inputs) => $"{inputs.Id} master";
 
-    private async Task DrainAsync(
+    private async Task RemoveMembersAsync(
         Change<SentinelInputs> change, SentinelInputs old, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var shown = await environment.PlanFile.FindShownAsync(urn, PlanKey(old), cancellationToken);
+        var shown = await Environment.PlanFile.FindShownAsync(urn, PlanKey(old), cancellationToken);
         SentinelSetPlan Plan(ObservedSet observed)
         {
             if (observed.Master is { } master)
@@ -75,14 +75,14 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
         // The old access has the new login as its fallback, for servers that have the new passwords already.
         await using var session = await SentinelSession.OpenAsync(
-            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes },
+            Environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes },
             old.Spec.Members.Concat(old.Spec.Sentinels), Timeouts.Update, cancellationToken);
         var outcome = await _work.RunAsync(change, session, old.Spec, Plan, cancellationToken);
         var hadSwitchover = outcome.Done.Any(step => step is SentinelSetStep.Switchover);
         var switchover = hadSwitchover ? "after a switchover, " : "";
         var masterName = inputs.Spec.NameOf(outcome.Seen.Master?.Endpoint ?? "");
         var leaving = FormatLeaving(old, inputs);
-        await log.InfoAsync(
+        await Log.InfoAsync(
             urn, $"{inputs.Spec.Where}: {leaving} can be removed: {switchover}the master is {masterName}");
     }
 

@@ -75,22 +75,18 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     {
         var inputs = change.Inputs;
         var leaving = inputs.Spec.Leaving(change.OldInputs?.Spec);
-        await using (var session = await SentinelSession.OpenAsync(
-            environment, inputs, leaving, Timeouts.Update, cancellationToken))
-        {
-            SentinelSetPlan Plan(ObservedSet observed) =>
-                AbsentInstances.Plan(observed, inputs.Spec, leaving, [.. session.Absent.Select(pod => pod.Name)]);
+        await using var session = await SentinelSession.OpenAsync(
+            environment, inputs, leaving, Timeouts.Update, cancellationToken);
+        SentinelSetPlan Plan(ObservedSet observed) =>
+            AbsentInstances.Plan(observed, inputs.Spec, leaving, [.. session.Absent.Select(pod => pod.Name)]);
 
-            var outcome = await _work.RunAsync(change, session, null, Plan, cancellationToken);
-            var isComplete = session.Absent.Count == 0;
-            if (isComplete)
-                await log.InfoAsync(change.Urn, Summary(inputs, outcome));
-            else
-                await log.WarnAsync(change.Urn, session.Absent.Warning(inputs.Where, LeftOut).ToString());
-            AddObserved(change.Outputs, inputs.Spec, outcome.Seen, isComplete ? "ok" : "degraded");
-        }
-
-        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
+        var outcome = await _work.RunAsync(change, session, null, Plan, cancellationToken);
+        var isComplete = session.Absent.Count == 0;
+        if (isComplete)
+            await log.InfoAsync(change.Urn, Summary(inputs, outcome));
+        else
+            await log.WarnAsync(change.Urn, session.Absent.Warning(inputs.Where, LeftOut).ToString());
+        AddObserved(change.Outputs, inputs.Spec, outcome.Seen, isComplete ? "ok" : "degraded");
     }
 
     /// <summary>

@@ -15,6 +15,9 @@ internal sealed record KubernetesSettings(
     /// <summary>The name of the deployment; null for a resource that a program declares by itself.</summary>
     public string? Deployment { get; init; }
 
+    /// <inheritdoc cref="Components.KubernetesTargetArgs.Group"/>
+    public string? Group { get => field ?? Deployment; init; }
+
     /// <summary>The user's labels for all objects. Nothing is ever selected or recognized by these labels.</summary>
     public ImmutableDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;
 
@@ -48,6 +51,7 @@ internal sealed record KubernetesSettings(
             KeepsPvcs: map.Text("claimPolicy") != "delete")
         {
             Deployment = map.Text("deployment"),
+            Group = map.Text("group"),
             Labels = map.ReadKnown<ImmutableDictionary<string, string>>("labels") ?? [],
             CaSecret = map.Text("caSecret"),
         };

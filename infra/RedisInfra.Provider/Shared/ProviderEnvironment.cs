@@ -15,6 +15,9 @@ internal sealed record ProviderEnvironment(
     /// <summary>The file in which plans travel from a preview to an update.</summary>
     public PlanFile PlanFile { get; init; } = new();
 
+    /// <summary>The resources that the program of this run has declared so far.</summary>
+    public DeclaredResources Declared { get; init; } = new();
+
     /// <summary>Whether an uneven fill causes no update, also with a balance by bytes.</summary>
     public bool IgnoresFill { get; init; }
 

@@ -61,64 +61,26 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
             }
         });
 
-    public Task RemoveAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
-    {
-        if (!inputs.Kubernetes.KeepsPvcs)
-            return ActAsync(inputs, "deleted", () => DeleteAsync(urn, inputs, cancellationToken));
-        return log.InfoAsync(
-            urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
-            + DestructiveAdvice.DeleteKeptData());
-    }
-
-    private async Task DeleteAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
-    {
-        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        if (inputs.Kubernetes.Deployment is not null
-            && await HasServerAsync(client, inputs.Kubernetes, cancellationToken))
+    public Task RemoveAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken) => ActAsync(
+        inputs, "deleted", async () =>
         {
-            await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
-            return;
-        }
+            var keeper = new PvcKeeper(environment, log);
+            if (await keeper.FindReasonToKeepAsync(inputs.Kubernetes, pods: [], cancellationToken) is { } reason)
+            {
+                await log.InfoAsync(
+                    urn, $"keeps {inputs.Where} with its data, because {reason}. {DestructiveAdvice.DeleteKeptData()}");
+                return;
+            }
 
-        await client.DeleteAsync(inputs.ObjectRef, cancellationToken);
-        await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
-    }
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            await client.DeleteAsync(inputs.ObjectRef, cancellationToken);
+            await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
+        });
 
     private Task WarnOfEmptyPvcAsync(Urn urn, ServerPvc inputs) => log.WarnAsync(
         urn, EffectKind.DataLoss,
         $"PVC {inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
         + Docs.Link("kept and reserved for it: see docs/runbooks/volumes.md#a-deleted-pvc"));
-
-    /// <summary>
-    /// Whether the server's workload still exists. A destroy deletes the workload first, so if it exists, only this
-    /// resource is being replaced or deleted.
-    /// </summary>
-    private static async Task<bool> HasServerAsync(
-        IKubeClient client, KubernetesSettings settings, CancellationToken cancellationToken)
-    {
-        var isAnswered = false;
-        foreach (var kind in (string[])["StatefulSet", "Deployment"])
-        {
-            try
-            {
-                var objectRef = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!);
-                if (await client.GetAsync(objectRef, cancellationToken) is { } found
-                    && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
-                {
-                    return true;
-                }
-
-                isAnswered = true;
-            }
-            catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
-            {
-                // The user only needs the permission for the kind that is declared. If both kinds are forbidden, the
-                // answer is unknown, and the second exception isn't caught.
-            }
-        }
-
-        return false;
-    }
 
     private static Task ActAsync(ServerPvc inputs, string verb, Func<Task> act) =>
         KubernetesFailures.ExplainAsync(inputs.Where, $"The PVC couldn't be {verb}", act);

@@ -2,6 +2,8 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
@@ -10,8 +12,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>
-/// redisinfra:index:Volumes: grows the PVCs of a workload before the workload changes. The check reports what will be
-/// done, or why it can't be done. A single server has no PVC template, so its PVC is also created and deleted here.
+/// redisinfra:index:Volumes: comes right before a workload with data, and so is deleted right after it. It grows the
+/// PVCs before the workload changes, and deletes the pods that Pulumi leaves when it deletes a StatefulSet. A single
+/// server has no PVC template, so its PVC is also created and deleted here.
 /// </summary>
 internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Volumes, VolumesSpec>
@@ -31,16 +34,32 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
 
     protected override async Task RunAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
+        if (change.OldInputs is { } old)
+            await new PodKeeper(environment, log, change.Inputs).RefuseUndrainedAsync(old.Spec, cancellationToken);
+        else
+            await new ReleaseRecord(environment, change.Inputs.Kubernetes).BeginAsync(cancellationToken);
+
+        if (change.Inputs.Spec.Claims.IsEmpty)
+            return;
         await GrowAsync(change, cancellationToken);
         if (ServerPvc.From(change.Inputs) is { } pvc)
             await _keeper.EnsureAsync(change.Urn, pvc, change.IsNew, cancellationToken);
     }
 
-    /// <summary>The PVCs of a StatefulSet are kept or deleted by its drain.</summary>
+    /// <summary>The PVCs of pods that weren't drained are kept or deleted with the Drain.</summary>
     protected override async Task RemoveAsync(Urn urn, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken)
     {
         if (ServerPvc.From(inputs) is { } pvc)
+        {
             await _keeper.RemoveAsync(urn, pvc, cancellationToken);
+            return;
+        }
+
+        await KubernetesFailures.ExplainAsync(inputs.Spec.Where, "The pods or PVCs couldn't be deleted", async () =>
+        {
+            await new PodKeeper(environment, log, inputs).RemoveAsync(urn, cancellationToken);
+            await new PvcKeeper(environment, log).DeleteReleasedAsync(urn, inputs.Kubernetes, cancellationToken);
+        });
     }
 
     protected override async Task<PropertyBag> CheckAsync(
@@ -49,7 +68,15 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     {
         var old = request.OldInputs;
         var declared = request.NewInputs;
-        if (inputs is null || PropertyValues.Changes(old, declared).Count == 0)
+        // With --continue-on-error, a Drain that has failed has no outputs. A failed check ends the whole run.
+        if (declared.Find(SpecJson.InputName) is null)
+        {
+            failures.Clear();
+            var refusal = PodDeletion.FailedDrainRefusal(KubernetesSettings.In(declared)?.Deployment ?? "");
+            failures.Add(new CheckFailure("", $"{refusal}"));
+        }
+
+        if (inputs is null || inputs.Spec.Claims.IsEmpty || PropertyValues.Changes(old, declared).Count == 0)
             return declared;
         var before = PropertyValues.SameNamespace(old, declared) ? Read(old)?.Spec : null;
         failures.AddRange(await PlanAsync(request.Urn, inputs, before, cancellationToken));

@@ -18,7 +18,7 @@ namespace RedisInfra.Provider.Twemproxy;
 /// the proxies, so that no key is lost with a removed shard.
 /// </summary>
 internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<PoolSpec>(new PvcKeeper(environment, log))
+    : DrainStrategy<PoolSpec>(environment, log)
 {
     private const string ChangeIdOutput = "lastChangeId";
 
@@ -33,6 +33,10 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     /// </summary>
     public override DiffResponse Diff(DiffRequest request) =>
         PropertyValues.Difference(ComparedIn(BaselineOf(request)), ComparedIn(request.NewInputs), Schema.Identity);
+
+    protected override IEnumerable<string> PodsOf(PoolSpec spec) => spec.ServerPods;
+
+    protected override IEnumerable<string> LeavingPods(PoolSpec old, PoolSpec declared) => old.PodsRemovedBy(declared);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
@@ -49,14 +53,14 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         await _work.PreviewAsync(change, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    protected override async Task DrainAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         change = WithChangeId(change);
         var inputs = change.Inputs;
         var old = change.OldInputs;
         await RefuseAbsentPodsAsync(change, cancellationToken);
         await using var session = await RingSession.OpenAsync(
-            environment, inputs, old, inputs.Access, Timeouts.Update, cancellationToken);
+            Environment, inputs, old, inputs.Access, Timeouts.Update, cancellationToken);
         if (await _work.ObserveAsync(session, inputs, old, cancellationToken) is not { } view)
             return;
         if (view.Steps.IsEmpty)
@@ -104,8 +108,8 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             return;
 
         var members = old.Spec.Members.Values.SelectMany(shard => shard).Select(member => member.Name);
-        var servers = await NodeCheck.For(environment, inputs).FindAsync(cancellationToken);
-        var proxyNodes = new NodeCheck(environment, inputs.Kubernetes, inputs.Where) { Selector = old.Spec.Proxies };
+        var servers = await NodeCheck.For(Environment, inputs).FindAsync(cancellationToken);
+        var proxyNodes = new NodeCheck(Environment, inputs.Kubernetes, inputs.Where) { Selector = old.Spec.Proxies };
         var proxies = await proxyNodes.FindAsync(cancellationToken);
         var absent = servers.Among(old.Spec.Pods.Concat(members)).UnionBy(proxies, pod => pod.Name).ToList();
         if (absent.Count == 0 || await HasBegunAsync(inputs, old, cancellationToken))
@@ -116,12 +120,12 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     }
 
     private Task<bool> HasBegunAsync(RingInputs inputs, RingInputs old, CancellationToken cancellationToken) =>
-        environment.AskAsync(
+        Environment.AskAsync(
             Timeouts.Plan,
             async deadline =>
             {
                 await using var session = await RingSession.OpenAsync(
-                    environment, inputs, old, inputs.Access, Timeouts.Preview, deadline);
+                    Environment, inputs, old, inputs.Access, Timeouts.Preview, deadline);
                 var view = await _work.ObserveAsync(session, inputs, old, deadline);
                 return view is { IsInterrupted: true };
             },
@@ -180,6 +184,6 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
 
         var warning = TwemproxyErrors.RingRemapped.At(
             desired.Where, text, cause: $"Then {share} belong to other shards, and they aren't moved there.");
-        await log.WarnAsync(urn, EffectKind.DataLoss, warning.ToString());
+        await Log.WarnAsync(urn, EffectKind.DataLoss, warning.ToString());
     }
 }

@@ -51,16 +51,12 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        await using (var session = await RingSession.OpenAsync(
-            environment, inputs, change.OldInputs, inputs.Access, Timeouts.Update, cancellationToken))
-        {
-            var view = await _work.ObserveAsync(session, inputs, change.OldInputs, cancellationToken);
-            if (view is not { CanBegin: true })
-                throw new DiagnosticException(Missing(inputs, view));
-            await _work.RunAsync(change, session, view, cancellationToken);
-        }
-
-        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
+        await using var session = await RingSession.OpenAsync(
+            environment, inputs, change.OldInputs, inputs.Access, Timeouts.Update, cancellationToken);
+        var view = await _work.ObserveAsync(session, inputs, change.OldInputs, cancellationToken);
+        if (view is not { CanBegin: true })
+            throw new DiagnosticException(Missing(inputs, view));
+        await _work.RunAsync(change, session, view, cancellationToken);
     }
 
     private static Diagnostic Missing(RingInputs inputs, RingView? view)

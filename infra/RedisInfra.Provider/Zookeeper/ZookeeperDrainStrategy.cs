@@ -6,20 +6,20 @@ namespace RedisInfra.Provider.Zookeeper;
 
 /// <summary>The Drain of a ZooKeeper ensemble: takes the votes away from servers that leave, one at a time.</summary>
 internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<EnsembleSpec>(new PvcKeeper(environment, log))
+    : DrainStrategy<EnsembleSpec>(environment, log)
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
     protected override async Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.PreviewAsync(change, joins: false, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
+    protected override async Task DrainAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
+        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken);
     }

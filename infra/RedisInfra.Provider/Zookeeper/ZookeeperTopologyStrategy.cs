@@ -20,9 +20,6 @@ internal sealed class ZookeeperTopologyStrategy(ProviderEnvironment environment,
     protected override Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
         change.OldInputs is null ? Task.CompletedTask : _work.PreviewAsync(change, joins: true, cancellationToken);
 
-    protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
-    {
-        await _work.RunAsync(change, change.Inputs.Access.Password, joins: true, cancellationToken);
-        await new PvcKeeper(environment, log).RemoveLeftAsync(change, cancellationToken);
-    }
+    protected override Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
+        _work.RunAsync(change, change.Inputs.Access.Password, joins: true, cancellationToken);
 }

@@ -24,6 +24,24 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
     }
 
     [LabFact]
+    public async Task Transform_LabelsEveryObject_VolumesGrowWhileThePodsRunAndNoSizeIsTransformed()
+    {
+        await using var project = await CliProject.CreateAsync();
+        var node = await NodeProject.CreateAsync(project, packages);
+        (await node.RunAsync("SIZE=100Mi node automation.js ./labels.js up")).Succeeded();
+        var pods = await project.PodStartsAsync();
+
+        (await node.RunAsync("SIZE=200Mi node automation.js ./labels.js up")).Succeeded();
+        var resized = await node.RunAsync("SIZE=200Mi REPLICAS=1 node automation.js ./labels.js preview");
+
+        Assert.NotNull(await project.GetAsync("StatefulSet", "cache", "apps/v1"));
+        Assert.Single(await project.ListAsync("ConfigMap", "team=shop"));
+        Assert.Equal(pods, await project.PodStartsAsync());
+        Assert.NotEqual(0, resized.Exit);
+        resized.Says("RI2015 ", "changes spec.replicas of StatefulSet cache-member");
+    }
+
+    [LabFact]
     public async Task Options_OfAComponent_ReachItsResources()
     {
         await using var project = await CliProject.CreateAsync();

@@ -117,6 +117,53 @@ public sealed class PreviewEffectsTests
     }
 
     [Fact]
+    public void In_ShardIsDeletedWithTheHealthCheck_IsALossAlthoughTheDrainStays()
+    {
+        Add("delete", StatefulSet, "orders-0", Set(2, "a", "replicas"), null);
+        Assert.Empty(Lines());
+
+        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check", "{}", null);
+
+        Assert.StartsWith("data-loss: orders: ", Assert.Single(Lines()));
+    }
+
+    [Fact]
+    public void In_DeletedWithItsNamespace_SaysThatNoBackupIsTaken()
+    {
+        AddRemovalWithBackups("");
+        var owner = Add("delete", "kubernetes:core/v1:Namespace", "prod", "{}", null);
+        const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
+        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
+            $$"""{ "finalBackups": [{{backup}}] }""", null);
+        _steps[^1]!["oldState"]!["deletedWith"] = owner;
+
+        Assert.Contains(Lines(), line => line.StartsWith(
+            "data-loss: orders: no backup of orders is taken, because it has the option DeletedWith"));
+        Assert.DoesNotContain(Lines(), line => line.StartsWith("backup: "));
+    }
+
+    [Theory]
+    [InlineData("delete-replaced", "create-replacement", "2Gi", "shop", "spec.volumeClaimTemplates", false)]
+    [InlineData("create-replacement", "delete-replaced", "2Gi", "shop", "spec.volumeClaimTemplates", true)]
+    [InlineData("delete-replaced", "create-replacement", "2Gi", "other", "spec.volumeClaimTemplates", true)]
+    [InlineData("delete-replaced", "create-replacement", "1Gi", "shop", "id", true)]
+    public void Replacement_OfAStatefulSetWithData_IsRefusedUnlessItsPvcsOnlyGrow(
+        string first, string last, string size, string team, string reason, bool isRefused)
+    {
+        foreach (var op in new[] { first, "replace", last })
+            Add(op, StatefulSet, "orders-0", WithPvc("1Gi", "shop"), WithPvc(size, team), reason);
+        var preview = PreviewDocument.Read(new JsonObject { ["steps"] = _steps.DeepClone() });
+
+        Assert.Equal(isRefused, Removals.UnpreparedReplacementsIn(preview).Any());
+
+        static string WithPvc(string size, string team) => $$"""
+            { "metadata": { "annotations": { "redisinfra.io/durability": "volume" } },
+              "spec": { "volumeClaimTemplates": [{ "metadata": { "labels": { "team": "{{team}}" } },
+                "spec": { "resources": { "requests": { "storage": "{{size}}" } } } }] } }
+            """;
+    }
+
+    [Fact]
     public void In_RemovedWithBackups_SaysThatOneIsTakenAndWhetherItIsKept()
     {
         AddRemovalWithBackups(""" "needs": [{ "kind": "PersistentVolumeClaim", "name": "a" }] """);

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Stacks;
 using YamlDotNet.Serialization;
@@ -55,6 +56,9 @@ internal sealed class FakeStack
     /// <summary>The existing resources in which the provider has found a change.</summary>
     public List<Urn> Updated { get; } = [];
 
+    /// <summary>Whether a Drain releases the pods that leave, as it does when it has succeeded.</summary>
+    public bool Drains { get; set; } = true;
+
     /// <summary>Changes when a pod or a PVC is replaced, or when the spec of a workload or a PVC changes.</summary>
     public List<string> Versions =>
     [
@@ -106,7 +110,7 @@ internal sealed class FakeStack
         {
             var (urn, inputs, outputs) = State[name];
             if (inputs.ContainsKey("apiVersion"))
-                DeleteWithPods(inputs.Text("kind")!, $"{inputs.Require<JsonElement>("metadata").GetProperty("name")}");
+                DeleteObject(inputs.Text("kind")!, inputs.Require<JsonElement>("metadata"));
             else
                 await provider.Delete(new(urn, "id", outputs, TimeSpan.Zero, inputs), default);
             State.Remove(name);
@@ -115,11 +119,21 @@ internal sealed class FakeStack
         return MessagesOf(engine);
     }
 
-    private void DeleteWithPods(string kind, string name)
+    private void DeleteObject(string kind, JsonElement metadata)
     {
+        var name = $"{metadata.GetProperty("name")}";
         Cluster.Objects.Remove(FakeKubernetes.KeyOf(kind, "prod", name));
-        if (kind is Kinds.StatefulSet or Kinds.Deployment)
-            Cluster.PodsOf(kind, name, "prod").ForEach(pod => Cluster.Objects.Remove(FakeKubernetes.KeyOf(pod)));
+        if (kind is not (Kinds.StatefulSet or Kinds.Deployment))
+            return;
+
+        var keepsPods = metadata.GetProperty("annotations").TryGetProperty(GuardedFields.PropagationKey, out _);
+        foreach (var pod in Cluster.PodsOf(kind, name, "prod"))
+        {
+            if (keepsPods)
+                pod["metadata"]!.AsObject().Remove("ownerReferences");
+            else
+                Cluster.Objects.Remove(FakeKubernetes.KeyOf(pod));
+        }
     }
 
     private async Task<string> RunAsync(string change, bool isPreview)

@@ -4,6 +4,7 @@ using Pulumi.Experimental;
 using Pulumi.Testing;
 using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
@@ -84,10 +85,22 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
         var inputs = check.Inputs!.ToImmutableDictionary();
         var needsRealServers = args.Type is "redisinfra:index:Drain" or "redisinfra:index:Topology";
         var outputs = needsRealServers ? inputs : await CreateOrUpdateAsync(urn, old, inputs);
+        if (args.Type is "redisinfra:index:Drain" && !isPreview && stack.Drains)
+            await ReleaseLeavingAsync(old?.Inputs ?? inputs, inputs);
         var known = outputs!.Where(output => !output.Value.IsComputed).ToImmutableDictionary();
         if (!isPreview)
             stack.State[KeyOf(args)] = new(urn, inputs, known);
         return known;
+    }
+
+    private Task ReleaseLeavingAsync(PropertyBag old, PropertyBag inputs)
+    {
+        var leaving = PodsIn(old).Except(PodsIn(inputs)).Select(pod => $"{pod}");
+        var keeper = new PvcKeeper(stack.Cluster.Environment(), new EngineLog(new FakeEngine()));
+        return keeper.ReleaseAsync(KubernetesSettings.In(inputs)!, [.. leaving], default);
+
+        static ImmutableArray<object> PodsIn(PropertyBag bag) =>
+            RecordingMocks.SafePods(bag.ToImmutableDictionary(input => input.Key, input => ToPlain(input.Value)!));
     }
 
     private async Task<IDictionary<string, PropertyValue>?> CreateOrUpdateAsync(

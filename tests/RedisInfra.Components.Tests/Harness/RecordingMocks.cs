@@ -40,7 +40,7 @@ internal sealed class RecordingMocks : IMocks
     private static string? DeclaredFingerprint(ImmutableDictionary<string, object> inputs) =>
         (string?)JsonSerializer.SerializeToNode(inputs.GetValueOrDefault("spec"))?["keyFingerprint"];
 
-    private static ImmutableArray<object> SafePods(ImmutableDictionary<string, object> inputs)
+    public static ImmutableArray<object> SafePods(ImmutableDictionary<string, object> inputs)
     {
         var spec = JsonSerializer.SerializeToNode(inputs["spec"]);
         var pods = inputs["kind"] switch

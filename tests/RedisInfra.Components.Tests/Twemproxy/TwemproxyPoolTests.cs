@@ -63,6 +63,7 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:Rollout cache-alpha-rollout",
                 "cache > redisinfra:index:Rollout cache-proxy-rollout",
                 "cache > redisinfra:index:Topology cache-alpha-topology",
+                "cache > redisinfra:index:Volumes cache-alpha-volumes",
             ],
             tree.Order(StringComparer.Ordinal));
     }

@@ -149,6 +149,7 @@ public sealed class FinalBackupTests
     [Fact]
     public async Task Delete_TheCheckIsOnlyReplaced_TakesNoBackup()
     {
+        await _provider.Check(new(s_urn, [], Inputs(s_alpha), []), default);
         await _provider.Create(new(s_urn, Inputs(s_alpha), default, false), default);
 
         await DeleteAsync(s_alpha);

@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Backups;
@@ -50,6 +51,7 @@ public sealed class FirstHoldCheckTests
     public async Task Update_TheCheckHasAResult_RunsNothing()
     {
         _check["status"] = new JsonObject { ["lastSuccessfulTime"] = "2027-01-01T00:00:00Z" };
+        _cluster.RecordGroups("cache");
 
         Assert.False(await HasChangesAsync());
         await UpdateAsync();

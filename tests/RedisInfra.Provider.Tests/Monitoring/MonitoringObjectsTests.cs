@@ -117,7 +117,7 @@ public sealed class MonitoringObjectsTests
         Assert.Single(read.Inputs!.ToImmutableDictionary().Require<MonitoringObjectsSpec>("spec").Objects);
         Assert.True((await DiffAsync(read.Inputs!.ToImmutableDictionary(), outputs, inputs)).Changes);
 
-        await _provider.Delete(
+        await _cluster.Provider(new()).Delete(
             new DeleteRequest(s_urn, "prod/cache", outputs, TimeSpan.Zero, inputs), CancellationToken.None);
         Assert.Empty(_cluster.Objects);
         read = await _provider.Read(new ReadRequest(s_urn, "prod/cache", outputs, inputs), CancellationToken.None);

@@ -76,17 +76,6 @@ public sealed class GeneratedValuesTests
     }
 
     [Fact]
-    public async Task Delete_AfterItsReplacementWasCreated_KeepsTheCopy()
-    {
-        var (state, provider) = (await CreateAsync(Password, Inputs(Password)), _cluster.Provider(new()));
-
-        await CreateAsync(Password, Inputs(Password), provider);
-        await DeleteAsync(Password, state, provider);
-
-        Assert.Single(_cluster.Objects);
-    }
-
-    [Fact]
     public async Task Create_SecretOfSomethingElse_IsRefused()
     {
         var other = _cluster.Add("Secret", "cache-generated", "other");

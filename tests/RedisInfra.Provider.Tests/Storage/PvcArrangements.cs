@@ -21,6 +21,12 @@ internal static class PvcArrangements
         cluster.AddPvc(claim, "1Gi")["metadata"]!["creationTimestamp"] = "2026-01-01T10:00:00Z";
     }
 
+    /// <summary>
+    /// Records that the last update of "cache" has declared these groups, and so releases all others.
+    /// </summary>
+    public static void RecordGroups(this FakeKubernetes cluster, string groups) =>
+        cluster.Add("ConfigMap", "cache-releases")["data"] = new JsonObject { ["groups"] = groups };
+
     public static void Break(this FakeKubernetes cluster, string claim, VolumeFaultKind kind)
     {
         const string Later = "2026-01-01T11:00:00Z";

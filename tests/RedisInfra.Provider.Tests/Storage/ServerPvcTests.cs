@@ -38,44 +38,42 @@ public sealed class ServerPvcTests
 
         await DeleteAsync(Inputs("delete"));
 
-        Assert.Empty(_cluster.Objects);
+        Assert.DoesNotContain(Claim, _cluster.Objects);
     }
 
     [Fact]
-    public async Task Delete_PvcsOfAStatefulSet_LeavesThemToItsDrain()
+    public async Task Delete_WithoutARelease_KeepsTheClaim()
     {
         await CreateAsync(Inputs("delete"));
+        _cluster.RecordGroups("cache");
 
-        await DeleteAsync(Inputs("delete").WithSpec("pods", Bags.List(new PropertyValue("cache-0"))));
+        await DeleteAsync(Inputs("delete"));
 
         Assert.Contains(Claim, _cluster.Objects);
     }
 
-    /// <summary>With --replace, the engine creates the resource again and then deletes the old one.</summary>
-    [Theory]
-    [InlineData("StatefulSet")]
-    [InlineData("Deployment")]
-    public async Task Delete_ItsServerStillExists_KeepsTheClaim(string kind)
+    /// <summary>A transform has told Pulumi to retain the workload.</summary>
+    [Fact]
+    public async Task Delete_ItsPodStillRuns_KeepsTheClaim()
     {
-        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
-            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
-        await CreateAsync(inputs);
-        _cluster.Add(kind, "cache");
+        await CreateAsync(Inputs("delete"));
+        _cluster.Add("Pod", "cache-0")["spec"] = JsonNode.Parse("""
+            { "containers": [],
+              "volumes": [{ "name": "data", "persistentVolumeClaim": { "claimName": "cache-data" } }] }
+            """);
 
-        await DeleteAsync(inputs);
+        await DeleteAsync(Inputs("delete"));
 
         Assert.Contains(Claim, _cluster.Objects);
     }
 
     [Fact]
-    public async Task Delete_NobodyKnowsWhetherItsServerExists_KeepsTheClaim()
+    public async Task Delete_NobodyKnowsWhetherItIsReleased_KeepsTheClaim()
     {
-        var inputs = Inputs("delete").SetItem("kubernetes", Bags.Map(
-            ("namespace", new("prod")), ("deployment", new("cache")), ("claimPolicy", new("delete"))));
-        await CreateAsync(inputs);
-        _cluster.Forbidden = ["StatefulSet", "Deployment"];
+        await CreateAsync(Inputs("delete"));
+        _cluster.Forbidden = ["ConfigMap"];
 
-        await Assert.ThrowsAsync<UnreachableException>(() => DeleteAsync(inputs));
+        await Assert.ThrowsAsync<UnreachableException>(() => DeleteAsync(Inputs("delete")));
 
         Assert.Contains(Claim, _cluster.Objects);
     }
@@ -110,9 +108,9 @@ public sealed class ServerPvcTests
         Bags.Declare(
             new VolumesSpec("cache", Pods: [], [new("cache-data", "1Gi", storageClass)])
             {
-                Labels = new Dictionary<string, string> { ["app"] = "cache" },
+                Labels = new Dictionary<string, string> { ["app.kubernetes.io/instance"] = "cache" },
             },
-            Bags.Kubernetes(policy: policy));
+            Bags.Pvcs(policy));
 
     private Task<CreateResponse> CreateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         _cluster.Provider(_engine).Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, false), default);

@@ -282,7 +282,7 @@ public sealed class VolumeGrowthTests
 
     private void OnRequest(FakeKubernetes.Request request)
     {
-        if (request is { Verb: "patch", Body: JsonObject patch })
+        if (request is { Verb: "patch", Kind: Kinds.Pvc, Body: JsonObject patch })
             _done.Add($"{request.Name} {RequestedBy(patch)}");
         if (request.Verb == "delete")
         {
@@ -305,7 +305,7 @@ public sealed class VolumeGrowthTests
         string size, string? storageClass = null, string name = "data", string[]? pods = null) => Bags.Declare(
         new VolumesSpec("orders-0", [.. pods ?? s_pods], [new(name, size, storageClass)])
         {
-            Labels = new Dictionary<string, string>(),
+            Labels = pods is [] ? new Dictionary<string, string>() : null,
         });
 
     private async Task<IEnumerable<string>> CheckAsync(

@@ -21,6 +21,10 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Restores { get; init; }
 
+    /// <summary>The groups of servers that can be removed while the deployment stays; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Groups { get; init; }
+
     /// <summary>Whether all workloads are scaled to zero, and all CronJobs are suspended.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsStopped { get; init; }

@@ -81,6 +81,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>Whether the pod's server can have data, unlike a Sentinel or a proxy.</summary>
     public bool IsDataServer => Container is ServerContainers.Redis or ServerContainers.Zookeeper;
 
+    /// <summary>Whether the pod has outlived the StatefulSet that created it.</summary>
+    public bool IsOrphan => Workload is null && Labels.GetValueOrDefault(StatefulSetPods.NameLabel) == Name;
+
     /// <summary>The answer of a Redis server to INFO; null if there is none.</summary>
     public InfoText? ReadInfo() => Agent?.Health?.Info is { Length: > 0 } info ? InfoText.Parse(info) : null;
 }

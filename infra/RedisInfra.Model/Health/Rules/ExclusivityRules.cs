@@ -11,7 +11,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
 {
     public IEnumerable<Finding> Check() =>
     [
-        .. roster.Undeclared.Where(pod => !pod.IsTerminating).Select(UndeclaredPod),
+        .. roster.Undeclared.Where(pod => !pod.IsTerminating && !IsLeftByARemovedSet(pod)).Select(UndeclaredPod),
         .. declaration.Workloads.SelectMany(SurplusServers),
         .. CheckServicesAndPvcs(),
         .. SecondBudgets(),
@@ -50,12 +50,11 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     }
 
     /// <summary>A StatefulSet that is created again adopts its orphaned pods, and deletes the surplus ones.</summary>
-    private bool WouldBeAdopted(ObservedPod pod)
-    {
-        var nameWithoutOrdinal = pod.Name.TrimEnd([.. "0123456789"]);
-        return pod.Workload is null && declaration.OfKind(Kinds.StatefulSet)
-            .Any(statefulSet => nameWithoutOrdinal == $"{statefulSet.Name}-" && statefulSet.Selects(pod.Labels));
-    }
+    private bool WouldBeAdopted(ObservedPod pod) => pod.Workload is null && declaration.OfKind(Kinds.StatefulSet)
+        .Any(statefulSet => StatefulSetPods.IsPodOf(statefulSet.Name, pod.Name) && statefulSet.Selects(pod.Labels));
+
+    /// <summary><see cref="OrphanRules"/> reports such a pod.</summary>
+    private bool IsLeftByARemovedSet(ObservedPod pod) => pod.IsOrphan && !WouldBeAdopted(pod);
 
     /// <summary>Kubernetes may remove any pod of a Deployment, so all servers with data count.</summary>
     private IEnumerable<Finding> SurplusServers(DeclaredObject workload)

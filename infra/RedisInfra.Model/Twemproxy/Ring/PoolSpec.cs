@@ -41,12 +41,25 @@ public sealed record PoolSpec(
     /// <inheritdoc/>
     public IEnumerable<string> Pods => Shards.Select(shard => shard.Name);
 
+    /// <summary>The pods of all shards, which for a shard with replicas are its members.</summary>
+    public IEnumerable<string> ServerPods => Pods.SelectMany(PodsOf);
+
+    /// <summary>
+    /// The pods of the shards that <paramref name="next"/> doesn't have, or serves from other pods. A shard that only
+    /// loses replicas drains them itself.
+    /// </summary>
+    public IEnumerable<string> PodsRemovedBy(PoolSpec next) =>
+        Pods.Select(PodsOf).Where(pods => !pods.Intersect(next.ServerPods).Any()).SelectMany(pods => pods);
+
     /// <inheritdoc/>
     public PoolSpec WithDomain(string domain) => this with
     {
         Shards = [.. Shards.Select(shard => WithDomain(shard, domain))],
         Members = Members.ToImmutableDictionary(shard => shard.Key, shard => WithDomain(shard.Value, domain)),
     };
+
+    private IEnumerable<string> PodsOf(string shard) =>
+        Members.TryGetValue(shard, out var members) ? members.Select(member => member.Name) : [shard];
 
     private static ImmutableArray<Member> WithDomain(ImmutableArray<Member> members, string domain) =>
         [.. members.Select(member => member with { Host = $"{member.Host}.{domain}" })];

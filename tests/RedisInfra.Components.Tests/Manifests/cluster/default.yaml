@@ -460,10 +460,12 @@ metadata:
   name: cache-0
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "2"
     redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
@@ -616,10 +618,12 @@ metadata:
   name: cache-1
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "2"
     redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
@@ -772,10 +776,12 @@ metadata:
   name: cache-2
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "2"
     redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
@@ -947,10 +953,25 @@ username: redisinfra-provider
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---
 # Volumes cache-shard-0-volumes
-{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0-0, cache-0-1], workload: cache-0}}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  claims: [{name: data, size: 8Gi}]
+  pods: [cache-0-0, cache-0-1]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=0
+  workload: cache-0
 ---
 # Volumes cache-shard-1-volumes
-{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-1-0, cache-1-1], workload: cache-1}}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  claims: [{name: data, size: 8Gi}]
+  pods: [cache-1-0, cache-1-1]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=1
+  workload: cache-1
 ---
 # Volumes cache-shard-2-volumes
-{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-2-0, cache-2-1], workload: cache-2}}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  claims: [{name: data, size: 8Gi}]
+  pods: [cache-2-0, cache-2-1]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=2
+  workload: cache-2

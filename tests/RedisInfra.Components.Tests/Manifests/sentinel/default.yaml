@@ -793,10 +793,12 @@ metadata:
   name: cache
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "3"
     redisinfra.io/template: (digest)
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
@@ -1062,4 +1064,9 @@ username: redisinfra-provider
 workloads: {cache: (digest), cache-sentinel: (digest)}
 ---
 # Volumes cache-member-volumes
-{kubernetes: {namespace: default, deployment: cache}, spec: {claims: [{name: data, size: 8Gi}], pods: [cache-0, cache-1, cache-2], workload: cache}}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  claims: [{name: data, size: 8Gi}]
+  pods: [cache-0, cache-1, cache-2]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
+  workload: cache

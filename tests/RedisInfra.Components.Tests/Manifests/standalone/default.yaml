@@ -75,6 +75,7 @@ workloads: {cache: (digest)}
 # HealthCheck cache-last-check
 kubernetes: {namespace: default, deployment: cache}
 spec:
+  groups: [cache-0]
   objects:
   - {kind: ConfigMap, name: cache-mark}
   - {kind: NetworkPolicy, name: cache}
@@ -315,10 +316,12 @@ metadata:
   name: cache
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "1"
     redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
@@ -419,6 +422,14 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
   updateStrategy: {type: OnDelete}
+---
+# Volumes cache-server-volumes
+kubernetes: {namespace: default, deployment: cache, group: cache-0}
+spec:
+  claims: []
+  pods: [cache-0]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
+  workload: cache
 ---
 # Volumes cache-volumes
 kubernetes:

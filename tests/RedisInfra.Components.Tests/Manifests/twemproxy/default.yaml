@@ -190,6 +190,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
+  group: cache-main
 maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
@@ -215,6 +216,7 @@ username: redisinfra-provider
 # HealthCheck cache-last-check
 kubernetes: {namespace: default, deployment: cache}
 spec:
+  groups: [cache-main]
   objects:
   - {kind: ConfigMap, name: cache-mark}
   - kind: Deployment
@@ -569,10 +571,12 @@ metadata:
   name: cache-main
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "3"
     redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
@@ -708,6 +712,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
+  group: cache-main
 maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
@@ -726,5 +731,9 @@ username: redisinfra-provider
 workloads: {cache-main: (digest)}
 ---
 # Volumes cache-main-volumes
-kubernetes: {namespace: default, deployment: cache}
-spec: {claims: [{name: data, size: 8Gi}], pods: [cache-main-0, cache-main-1, cache-main-2], workload: cache-main}
+kubernetes: {namespace: default, deployment: cache, group: cache-main}
+spec:
+  claims: [{name: data, size: 8Gi}]
+  pods: [cache-main-0, cache-main-1, cache-main-2]
+  selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/pool=main
+  workload: cache-main

@@ -268,10 +268,12 @@ metadata:
   name: zk
   namespace: default
   annotations:
+    pulumi.com/deletionPropagationPolicy: orphan
     pulumi.com/patchFieldManager: pulumi-redisinfra
     pulumi.com/patchForce: "true"
     pulumi.com/waitFor: jsonpath={.metadata.uid}
     redisinfra.io/durability: volume
+    redisinfra.io/size: "3"
     redisinfra.io/template: (digest)
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
@@ -392,4 +394,8 @@ workloads: {zk: (digest)}
 ---
 # Volumes zk-server-volumes
 kubernetes: {namespace: default, deployment: zk}
-spec: {claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}], pods: [zk-0, zk-1, zk-2], workload: zk}
+spec:
+  claims: [{name: data, size: 8Gi}, {name: log, size: 8Gi}]
+  pods: [zk-0, zk-1, zk-2]
+  selector: app.kubernetes.io/component=server,app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=zookeeper
+  workload: zk

@@ -3,7 +3,7 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Preflight;
 
-namespace RedisInfra.Provider.Tests.Shared;
+namespace RedisInfra.Provider.Tests.Storage;
 
 /// <summary>Claims of what is destroyed, which are kept or go as declared, and told of, whatever it is.
 /// </summary>
@@ -19,6 +19,7 @@ public sealed class PvcKeeperTests
         _cluster.Add("PersistentVolumeClaim", "data-cache-0");
         _cluster.Add("PersistentVolumeClaim", "data-cache-1");
         _cluster.Add("PersistentVolumeClaim", "data-other-0", deployment: "other");
+        _cluster.RecordGroups("");
         _cluster.Deleted = pvc => _deleted.Add(pvc.Name);
         _provider = _cluster.Provider(_engine);
     }
@@ -38,7 +39,7 @@ public sealed class PvcKeeperTests
         await DeleteAsync(kind, Bags.Kubernetes());
 
         Assert.StartsWith(
-            $"keeps 2 PVC(s) of {whose} with their data, because they are declared to outlive it: data-cache-0, "
+            $"keeps 2 PVC(s) of {whose} with their data, because the retention policy is Retain: data-cache-0, "
             + "data-cache-1. To list them: kubectl get pvc -n prod -l ", Assert.Single(_engine.Lines).Message);
         Assert.Empty(_deleted);
     }
@@ -48,23 +49,23 @@ public sealed class PvcKeeperTests
     public async Task Delete_ClaimsThatGo_AreDeleted(string kind, string whose)
     {
         Assert.NotEmpty(whose);
-        await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
+        await DeleteAsync(kind, Bags.Pvcs("delete"));
 
         Assert.Equal(["data-cache-0", "data-cache-1"], _deleted);
     }
 
-    /// <summary>An engine also deletes a resource that it has replaced, or that alone was to go.</summary>
+    /// <summary>A limited update can delete a Drain while the deployment stays.</summary>
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task Delete_TheWorkloadStands_ClaimsStayWhateverIsDeclared(string kind, string whose)
+    public async Task Delete_WithoutARelease_ClaimsStayWhateverIsDeclared(string kind, string whose)
     {
         Assert.NotEmpty(whose);
-        _cluster.Add("StatefulSet", "cache");
+        _cluster.RecordGroups("cache");
 
-        await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
+        await DeleteAsync(kind, Bags.Pvcs("delete"));
 
         Assert.Empty(_deleted);
-        Assert.All(_engine.Lines, line => Assert.EndsWith("because StatefulSet cache still exists", line.Message));
+        Assert.Contains("because the deployment isn't being removed", Assert.Single(_engine.Lines).Message);
     }
 
     [Theory]
@@ -74,7 +75,7 @@ public sealed class PvcKeeperTests
     [InlineData("zookeeper")]
     public async Task Delete_ATopology_GoesBeforeTheWorkloadAndTouchesNoClaim(string kind)
     {
-        await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"), TopologyBags.Topology);
+        await DeleteAsync(kind, Bags.Pvcs("delete"), TopologyBags.Topology);
 
         Assert.Empty(_deleted);
     }
