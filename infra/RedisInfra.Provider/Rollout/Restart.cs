@@ -39,7 +39,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>
     /// Whether a test pod must run first. This is the case if ready servers restart with an image or an agent that none
     /// of them runs yet, with another pull policy or other pull secrets, or with other modules or additions to the pod.
-    /// It is also the case if they need a new node, or if a server without replicas restarts with another redis.conf.
+    /// It is also the case if they need a new node, or restart with another redis.conf.
     /// </summary>
     public bool NeedsTestPod
     {
@@ -51,8 +51,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
                 return true;
             if (HasOtherPull || HasOtherModules || HasOtherAdditions)
                 return true;
-            var isOnlyCopy = Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false };
-            return isOnlyCopy && Pods.Any(HasOtherFiles);
+            return Inputs.Pod.IsRedis && Pods.Any(HasOtherFiles);
         }
     }
 
