@@ -28,8 +28,11 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
         + " +dump +restore +restore-asking +migrate +del +unlink +flushall",
         "resetchannels +@connection +info +role +sentinel");
 
-    /// <summary>The user with which replicas copy from their master (redis.io, "ACL").</summary>
-    public static SystemUser Replica { get; } = new("replica", "resetchannels +psync +replconf +ping", null);
+    /// <summary>
+    /// The user with which replicas copy from their master (redis.io, "ACL"). Valkey's dual-channel replication asks
+    /// for the snapshot with SYNC.
+    /// </summary>
+    public static SystemUser Replica { get; } = new("replica", "resetchannels +psync +sync +replconf +ping", null);
 
     /// <summary>
     /// The replication user in a Valkey cluster, whose masters also use it to write the keys of migrating slots. It may
