@@ -257,7 +257,7 @@ internal sealed class BackupPod
         var declared = source.Server.EffectiveResources;
         var server = Sidecar(BackupLayout.TestServer, _scope.Args.Engine.Program(), _scope.Args.Image, declared);
         var arguments = BackupLayout.TestServerArguments(RestoreTestSpec.DefaultPort, source.Topology);
-        server.Args = Output.Tuple(source.TestArguments, _scope.Args.Image.Apply(PlainBusArguments))
+        server.Args = Output.Tuple(source.LoadArguments, _scope.Args.Image.Apply(PlainBusArguments))
             .Apply(more => arguments.Concat(more.Item1).Concat(more.Item2).ToArray());
         var request = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TestServerRequest);
         server.Resources = ContainerBuilder.Resources(declared, request);

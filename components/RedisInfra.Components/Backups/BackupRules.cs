@@ -37,19 +37,16 @@ internal static partial class BackupRules
         {
             var longestName = BackupLayout.TestOf(BackupJobs.NameOf(name, server.PoolName));
             ValueRules.DerivedName("Backups", "CronJob", longestName, MaxCronJobNameLength, violations);
-            violations.Check(server.Config, config => CheckSyncDelay($"{server.Prefix}Config", config, violations));
+            DirectiveRules.CheckIfDeclared(server, SyncDelay, violations, delay => CheckSyncDelay(delay, violations));
         }
     }
 
-    private static void CheckSyncDelay(
-        string argument, IReadOnlyDictionary<string, string> config, Violations violations)
+    private static void CheckSyncDelay(DeclaredDirective delay, Violations violations)
     {
-        var delaysSnapshots = config.Any(directive =>
-            directive.Key.Equals(SyncDelay, StringComparison.OrdinalIgnoreCase) && directive.Value.Trim() != "0");
-        if (delaysSnapshots)
+        if (delay.Number != 0)
         {
             violations.Add(
-                ArgumentErrors.UnsupportedSetting, argument,
+                ArgumentErrors.UnsupportedSetting, delay.Argument,
                 $"The directive \"{SyncDelay}\" isn't allowed with backups.",
                 "The snapshot of a backup must begin at once.", "Remove the directive.");
         }

@@ -39,12 +39,12 @@ internal sealed record BackupSource(
     /// <summary>What follows the name of the deployment in paths: "/pool", or an empty string without a pool.</summary>
     public string Suffix => Pool is null ? "" : $"/{Pool}";
 
-    /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
-    public Output<ImmutableArray<string>> LoadArguments => ArgumentsWith("--databases");
-
-    /// <summary>The command-line arguments that the test server needs, because it can't change them later.</summary>
-    public Output<ImmutableArray<string>> TestArguments =>
-        ArgumentsWith(Topology == BackupTopology.Cluster ? "--cluster-databases" : "--databases");
+    /// <summary>The command-line arguments with which another server loads the files of these servers.</summary>
+    public Output<ImmutableArray<string>> LoadArguments => ServerConfig.ValuesOf(Server).Apply(values =>
+    {
+        string[] databases = values.AmountOf("databases") is { } count ? ["--databases", $"{count}"] : [];
+        return databases.Concat(ModuleArguments()).ToImmutableArray();
+    });
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="topology">The topology of the deployment.</param>
@@ -74,16 +74,6 @@ internal sealed record BackupSource(
             .Apply(values => ServerConfig.Render(server.Storage, server.Persistence, values))
             .Apply(config => Naming.Digest(Inputs.Joined(server.AllowDataLoss) + config, DigestLength));
     }
-
-    private static bool CountsDatabases(string directive) =>
-        directive.ToLowerInvariant() is "databases" or "cluster-databases";
-
-    /// <param name="databasesOption">The option that gets the declared number of databases, if there is one.</param>
-    private Output<ImmutableArray<string>> ArgumentsWith(string databasesOption) => Server.Config.Apply(config => config
-        .Where(directive => CountsDatabases(directive.Key))
-        .SelectMany(directive => new[] { databasesOption, directive.Value })
-        .Concat(ModuleArguments())
-        .ToImmutableArray());
 
     private IEnumerable<string> ModuleArguments() =>
         Server.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());

@@ -12,7 +12,7 @@ internal static class RestoreSettings
     /// Parts of the names of directives that a Job doesn't get. They need files or replicas that its pod lacks, or
     /// their values may be secret.
     /// </summary>
-    private static readonly string[] s_leftOut = ["tls-", "min-replicas-", "min-slaves-", "pass", "secret"];
+    private static readonly string[] s_leftOut = ["tls-", "min-replicas-", "pass", "secret"];
 
     /// <summary>The settings of a restore from a folder into these servers, without a backup or files.</summary>
     public static Output<BackupSettings> Of(
@@ -27,7 +27,7 @@ internal static class RestoreSettings
     {
         var server = source.Server;
         return Output
-            .Tuple(ServerConfig.ValuesOf(scope.Namespace, server), server.Config.ToOutput(), source.Servers)
+            .Tuple(ServerConfig.ValuesOf(scope.Namespace, server), DeclaredDirective.ValuesOf(server), source.Servers)
             .Apply(values =>
             {
                 var (config, directives, servers) = values;
@@ -55,8 +55,7 @@ internal static class RestoreSettings
         conf.AddModulesAndDirectives(directives.RemoveRange(directives.Keys.Where(IsLeftOut)), modules: []);
         return conf.ToString();
 
-        static bool IsLeftOut(string name) =>
-            s_leftOut.Any(part => name.Contains(part, StringComparison.OrdinalIgnoreCase));
+        static bool IsLeftOut(string name) => s_leftOut.Any(name.Contains);
     }
 
     /// <summary>

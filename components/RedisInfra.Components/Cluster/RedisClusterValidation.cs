@@ -1,6 +1,7 @@
+using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;
 
@@ -19,7 +20,7 @@ internal static class RedisClusterValidation
         violations.Check(args.NodeTimeout, timeout => violations.RequireRange(
             "NodeTimeout", timeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
             "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long."));
-        ServerRules.Check(args, name, ManagedDirectives.OfCluster, violations);
+        ServerRules.Check(args, name, BackupTopology.Cluster, violations);
         CheckMinReplicas(args, violations);
         CheckMaxUnavailable(args, violations);
         ServiceRules.Check("Service", args.Service, violations);
@@ -94,19 +95,16 @@ internal static class RedisClusterValidation
     }
 
     private static void CheckMinReplicas(RedisClusterArgs args, Violations violations) =>
-        violations.Check(args.Config, config =>
-    {
-        foreach (var (name, value) in config)
+        DirectiveRules.CheckIfDeclared(args, WriteFence.ReplicasSetting, violations, directive =>
         {
-            var isMinReplicas = ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant());
-            if (isMinReplicas && ConfigText.AmountOf(value) > args.ReplicasPerShard)
+            if (directive.Number > args.ReplicasPerShard)
             {
                 violations.Add(
-                    ArgumentErrors.Conflict, "Config",
-                    $"The directive \"{name}\" is {value}, but `ReplicasPerShard` is {args.ReplicasPerShard}.",
+                    ArgumentErrors.Conflict, directive.Argument,
+                    $"The directive \"{directive.Key}\" is {directive.Number}, but `ReplicasPerShard` is "
+                        + $"{args.ReplicasPerShard}.",
                     cause: "The master would refuse all writes.",
                     remedy: "Decrease the setting, or declare more replicas.");
             }
-        }
-    });
+        });
 }

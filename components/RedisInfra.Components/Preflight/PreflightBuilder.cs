@@ -25,6 +25,7 @@ internal sealed class PreflightBuilder
         _scope = scope;
         _options = options;
         var args = scope.Args;
+        scope.Inventory.Servers = (args as RedisComponentArgs)?.Servers ?? [];
         Needs = new PreflightArgs
         {
             Subject = scope.Subject,

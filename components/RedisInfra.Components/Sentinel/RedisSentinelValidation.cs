@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
@@ -5,19 +6,6 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisSentinelArgs"/>.</summary>
 internal static class RedisSentinelValidation
 {
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
-        ("replicaof slaveof", "members and Sentinels choose the master", ManagedDirectives.LeaveOut),
-        ("replica-announce-ip replica-announce-port replica-announced slave-announce-ip slave-announce-port",
-            "each pod announces its own name", ManagedDirectives.LeaveOut),
-        ("replica-priority slave-priority", "members set it when their data is complete and they can become the master",
-            ManagedDirectives.LeaveOut),
-        ("replica-read-only slave-read-only", "writes to a replica are lost", ManagedDirectives.LeaveOut),
-        ("replica-serve-stale-data slave-serve-stale-data",
-            "members must compare their data while there is no master", ManagedDirectives.LeaveOut),
-        (ManagedDirectives.MinReplicas, "there is an argument for it", "Use `MinReplicasToWrite`."),
-        ("min-replicas-max-lag min-slaves-max-lag", "the component uses the default",
-            ManagedDirectives.LeaveOut));
-
     public static string Where(string name) => $"RedisSentinel \"{name}\"";
 
     public static Violations Check(string resourceName, RedisSentinelArgs args)
@@ -28,7 +16,7 @@ internal static class RedisSentinelValidation
         CheckMasterName(args.MasterName, violations);
         CheckCounts(args, violations);
         CheckTimes(args, violations);
-        ServerRules.Check(args, name, s_managed, violations);
+        ServerRules.Check(args, name, BackupTopology.Sentinel, violations);
         ValueRules.Resources(
             "SentinelResources", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
             args.SentinelResources, violations);

@@ -19,6 +19,7 @@ internal interface IRedisServer
     List<string> AllowDataLoss { get; }
 
     InputMap<string> Config { get; }
+    InputMap<string> UnsupportedConfig { get; }
     List<RedisModule> Modules { get; }
     RedisRestoreArgs? Restore { get; }
 

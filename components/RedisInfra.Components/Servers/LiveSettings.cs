@@ -8,8 +8,8 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The declared <see cref="LiveDirectives"/>. They aren't in redis.conf but in a file that pods read again, so they
-/// change without a restart.
+/// The declared <see cref="KnownDirectives"/> that are live. They aren't in redis.conf but in a file that pods read
+/// again, so they change without a restart.
 /// </summary>
 internal static class LiveSettings
 {
@@ -25,27 +25,26 @@ internal static class LiveSettings
     /// </param>
     /// <param name="server">The server's arguments.</param>
     public static Output<string> Render(RedisScope scope, IRedisServer server) =>
-        Output.Tuple(server.Config.ToOutput(), ShareOf(scope, server))
+        Output.Tuple(DeclaredDirective.ValuesOf(server), ShareOf(scope, server))
         .After(scope.Namespace).Apply(values =>
         {
             var (config, share) = values;
             // As a live setting, this reaches all masters before an update restarts the first replica.
-            if (!config.Keys.Contains(ReplicaLink.PingSetting, StringComparer.OrdinalIgnoreCase))
+            if (!config.ContainsKey(ReplicaLink.PingSetting))
                 config = config.Add(ReplicaLink.PingSetting, $"{ReplicaLink.DefaultPingSeconds}");
             if (scope.HasBackups)
                 config = config.SetItem(BackupRules.SyncDelay, "0");
             var lines = config
-                .Where(directive => LiveDirectives.Contains(directive.Key))
+                .Where(directive => KnownDirectives.IsLive(directive.Key))
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
-                // In lower case, as Redis reports them, because the agent compares names.
-                .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
+                .Select(directive => $"{directive.Key} {directive.Value}\n");
             var minReplicas = server.RequiredReplicas is { } count ? $"{WriteFence.ReplicasSetting} {count}\n" : "";
             return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>
     public static ImmutableDictionary<string, string> RestartDirectives(ImmutableDictionary<string, string> declared) =>
-        declared.RemoveRange(declared.Keys.Where(LiveDirectives.Contains));
+        declared.RemoveRange(declared.Keys.Where(KnownDirectives.IsLive));
 
     /// <summary>The line with the settings that a declared percentage changes.</summary>
     public static string ShareOf(ServerConfigValues values)

@@ -12,7 +12,6 @@ internal static class SecurityWarnings
         ("enable-module-command", "no", "An administrator's password is then enough to run any code in the pod."),
         ("enable-debug-command", "no", "An administrator's password is then enough to crash the server."),
         ("enable-protected-configs", "no", "An administrator's password is then enough to write files in the pod."),
-        ("acl-pubsub-default", "resetchannels", "Users may then use channels that their rules don't name."),
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
@@ -32,25 +31,25 @@ internal static class SecurityWarnings
     public static void OfImage(string field, Input<string>? image, Violations violations) =>
         violations.Check(image, name => ImageVersions.Check(field, name, violations));
 
-    public static void OfConfig(IRedisServer server, Violations violations) => violations.Check(
-        server.Config, config =>
+    public static void OfConfig(IRedisServer server, Violations violations)
+    {
+        foreach (var (name, safe, risk) in s_directives)
         {
-            foreach (var (name, safe, risk) in s_directives)
+            DirectiveRules.CheckIfDeclared(server, name, violations, directive =>
             {
-                if (config.Any(pair => Is(pair.Key, name) && !Is(pair.Value.Trim(' ', '"', '\''), safe)))
+                if (directive.PlainValue != safe)
                 {
                     violations.Add(
-                        ArgumentErrors.ProtectionDisabled, $"{server.Prefix}Config",
+                        ArgumentErrors.ProtectionDisabled, directive.Argument,
                         $"The directive \"{name}\" turns a protection of Redis off.", risk);
                 }
-            }
-        });
+            });
+        }
+    }
 
     public static void OfIssuer(RedisTlsArgs? tls, Violations violations) => violations.Check(tls?.IssuerKind, kind =>
     {
         if (kind == "ClusterIssuer")
             violations.Add(ArgumentErrors.SharedCa, "Tls.IssuerKind");
     });
-
-    private static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
 }

@@ -46,18 +46,12 @@ internal sealed record ServerConfigValues(
     };
 
     /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
-    public long? AmountOf(string directive)
-    {
-        var declared = RestartDirectives.FirstOrDefault(
-            entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
-        return ConfigText.AmountOf(declared.Value ?? "");
-    }
+    public long? AmountOf(string directive) => ConfigText.AmountOf(RestartDirectives.GetValueOrDefault(directive, ""));
 
     /// <summary>The number of databases that clients can use.</summary>
     public int DatabasesIn(BackupTopology topology) => topology switch
     {
-        BackupTopology.Twemproxy => 1,
-        BackupTopology.Cluster => (int?)AmountOf("cluster-databases") ?? 1,
+        BackupTopology.Twemproxy or BackupTopology.Cluster => 1,
         _ => (int?)AmountOf("databases") ?? ServerLimits.UsualDatabases,
     };
 }
@@ -133,7 +127,7 @@ internal static class ServerConfig
     public static Output<ServerConfigValues> ValuesOf(IRedisServer server)
     {
         var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
-        return Output.Tuple(server.EffectiveResources.Memory.ToOutput(), percent, server.Config.ToOutput())
+        return Output.Tuple(server.EffectiveResources.Memory.ToOutput(), percent, DeclaredDirective.ValuesOf(server))
             .Apply(values =>
             {
                 var (memory, maxMemoryPercent, config) = values;

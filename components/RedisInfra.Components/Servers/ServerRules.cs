@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
@@ -10,14 +11,14 @@ namespace RedisInfra.Components;
 internal static class ServerRules
 {
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
-    public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations violations)
+    public static void Check(RedisServerArgs args, string name, BackupTopology topology, Violations violations)
     {
         CheckPodsAndPasswords(args, name, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
         DefaultUser(args, violations);
         TlsRules.Check(args.Tls, violations);
-        Check(args, args.Image, managed, violations);
+        Check(args, args.Image, topology, violations);
         CheckFeatures(args, name, violations);
     }
 
@@ -42,9 +43,9 @@ internal static class ServerRules
 
     /// <param name="server">The server's arguments.</param>
     /// <param name="image">The server's image.</param>
-    /// <param name="managed">The directives that the component sets itself.</param>
+    /// <param name="topology">The topology, which decides which directives are refused.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(IRedisServer server, Input<string> image, ManagedDirectives managed, Violations violations)
+    public static void Check(IRedisServer server, Input<string> image, BackupTopology topology, Violations violations)
     {
         var prefix = server.Prefix;
         Persistence(prefix, server.Persistence, violations);
@@ -56,11 +57,7 @@ internal static class ServerRules
         violations.RequireRange(
             $"{prefix}MaxMemoryPercent", server.MaxMemoryPercent, 10, 90,
             "Redis needs the rest of the memory limit for buffers and copies.");
-        violations.Check(server.Config, config =>
-        {
-            foreach (var (directive, value) in config.OrderBy(pair => pair.Key, StringComparer.Ordinal))
-                Directive(prefix, directive, value, managed, violations);
-        });
+        DirectiveRules.Check(server, topology, violations);
         StorageRules.Check(prefix, server.Storage, violations);
     }
 
@@ -160,42 +157,4 @@ internal static class ServerRules
             ArgumentErrors.InvalidValue, argument, $"The image {image} doesn't contain the module {module}.",
             remedy: "Use Redis 8, or the path of the module's file in an image that has it.");
     }
-
-    private static void Directive(
-        string prefix, string directive, string value, ManagedDirectives managed,
-        Violations violations)
-    {
-        if (directive.Length == 0 || !directive.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
-        {
-            violations.AddInvalidName(
-                $"{prefix}Config", directive, "A directive is one word of letters, digits and hyphens.",
-                "Use the name from redis.conf.");
-        }
-        else if (managed.Find(directive) is { } reason)
-        {
-            ManagedDirectives.Refuse($"{prefix}Config", directive, reason, violations);
-        }
-        else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n') >= 0)
-        {
-            violations.Add(
-                ArgumentErrors.InvalidValue, $"{prefix}Config[\"{directive}\"]",
-                "The value is empty or has several lines.",
-                remedy: "Write the value on one line. Write two quotes, \"\", for an empty value.");
-        }
-        else if (IsValidityFactor(directive) && !IsLimit(value))
-        {
-            violations.Add(
-                ArgumentErrors.InvalidValue, $"{prefix}Config",
-                $"The directive \"{directive}\" is {value}, which is no usable limit.",
-                cause: "Without a limit, a replica that has never copied its master could be promoted, which "
-                    + "deletes the keys of the shard.",
-                remedy: "Remove the setting, or use a number from 1 to 100000.");
-        }
-    }
-
-    private static bool IsValidityFactor(string directive) =>
-        directive.ToLowerInvariant() is "cluster-replica-validity-factor" or "cluster-slave-validity-factor";
-
-    private static bool IsLimit(string validityFactor) =>
-        int.TryParse(validityFactor.Trim(' ', '"', '\''), out var factor) && factor is >= 1 and <= 100_000;
 }

@@ -60,6 +60,9 @@ internal sealed class Inventory
     /// <inheritdoc cref="Declaration.StartTimeout"/>
     public TimeSpan? StartTimeout { get; set; }
 
+    /// <summary>The arguments of the Redis servers, one for each pool. They are set with the preflight.</summary>
+    public IReadOnlyList<IRedisServer> Servers { get; set; } = [];
+
     public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
 
     /// <summary>Records a child. It is registered as a transformation, but changes nothing.</summary>
@@ -122,8 +125,21 @@ internal sealed class Inventory
             Groups = _groups.Count == 0 ? null : [.. _groups],
             IsStopped = IsStopped,
             StartTimeout = StartTimeout,
+            UnsupportedDirectives = await ReadUnsupportedDirectivesAsync().ConfigureAwait(false),
             StoppedPvcs = IsStopped ? [.. Costs.PvcNames] : null,
         };
+    }
+
+    private async Task<IReadOnlyList<string>?> ReadUnsupportedDirectivesAsync()
+    {
+        var names = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var server in Servers)
+        {
+            var declared = await Inputs.KnownAsync(server.UnsupportedConfig).ConfigureAwait(false);
+            names.UnionWith(declared?.Keys ?? []);
+        }
+
+        return names.Count == 0 ? null : [.. names];
     }
 
     private async Task<Footprint> ReadFootprintAsync()

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 
@@ -6,9 +7,6 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisStandaloneArgs"/>.</summary>
 internal static class RedisStandaloneValidation
 {
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
-        ("replicaof slaveof masterauth masteruser", "there is only one server", ManagedDirectives.LeaveOut));
-
     public static string Where(string name) => $"RedisStandalone \"{name}\"";
 
     public static Violations Check(string resourceName, RedisStandaloneArgs args)
@@ -16,7 +14,7 @@ internal static class RedisStandaloneValidation
         var name = args.Name ?? resourceName;
         var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, name, violations);
-        ServerRules.Check(args, name, s_managed, violations);
+        ServerRules.Check(args, name, BackupTopology.Standalone, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Workload == RedisStandaloneWorkload.Deployment
             && args.Storage is DataStorage.Nfs { ExportPerMember: true })

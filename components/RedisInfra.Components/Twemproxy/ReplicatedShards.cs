@@ -89,6 +89,7 @@ internal static class ReplicatedShards
         Persistence = pool.Persistence,
         Resources = pool.Resources,
         Config = pool.Config,
+        UnsupportedConfig = pool.UnsupportedConfig,
         Modules = pool.Modules,
         MaxMemoryPercent = pool.MaxMemoryPercent,
         MemoryGuard = pool.MemoryGuard,

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
@@ -8,9 +9,6 @@ internal static class RingValidation
 {
     /// <summary>The objects of a pool with this name would have the same names as those of the proxies.</summary>
     private const string ReservedPoolName = "proxy";
-
-    private static readonly ManagedDirectives s_managed = ManagedDirectives.Create(
-        ("databases", "twemproxy only supports database 0", ManagedDirectives.LeaveOut));
 
     public static string Prefix(string pool) => $"Pools[\"{pool}\"].";
 
@@ -50,7 +48,7 @@ internal static class RingValidation
         }
 
         CheckTimes(prefix, pool, violations);
-        ServerRules.Check(pool, image, s_managed, violations);
+        ServerRules.Check(pool, image, BackupTopology.Twemproxy, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>

@@ -137,12 +137,21 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
-    /// Additional directives of redis.conf. Most change without a restart. Directives that the component sets itself
-    /// are refused.
+    /// Directives of redis.conf that are tested to keep all keys: see docs/reference/directives.md. Many change without
+    /// a restart. Other names are refused, and so are values that are known to lose keys.
     /// </summary>
     /// <value>Directives with their values; none unless set.</value>
     [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public InputMap<string> Config { get; set; } = new();
+
+    /// <summary>
+    /// Any other directives of redis.conf, including those of modules. Setting or removing one may lose keys, and
+    /// <c>status</c> names them. Directives that the component sets itself, and values that are known to lose keys, are
+    /// refused here too.
+    /// </summary>
+    /// <value>Directives with their values; none unless set.</value>
+    [OnChange(ChangeKind.Restart)]
+    public InputMap<string> UnsupportedConfig { get; set; } = new();
 
     /// <summary>Redis modules to load.</summary>
     /// <value>None unless set, even if the image contains modules.</value>

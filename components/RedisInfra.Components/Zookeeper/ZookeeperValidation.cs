@@ -9,28 +9,26 @@ internal static class ZookeeperValidation
 {
     private const string Server = "server.";
 
-    private static readonly ManagedDirectives s_managed = new(
-        (Server, "the running ensemble manages the list of servers", "Use `Servers`."),
-        ("dataDir dataLogDir", "the volumes are mounted at /data and /log", ManagedDirectives.LeaveOut),
-        ("clientPort clientPortAddress", "Services, probes and other pods use port 2181",
-            ManagedDirectives.LeaveOut),
-        ("dynamicConfigFile configFileBackup", "start.sh sets the file that the ensemble manages",
-            ManagedDirectives.LeaveOut),
-        ("reconfigEnabled standaloneEnabled peerType", "votes are changed in the running ensemble",
-            ManagedDirectives.LeaveOut),
-        ("localSessionsEnabled", "votes are changed through global sessions",
-            ManagedDirectives.LeaveOut),
-        ("skipACL", "everyone could change the voting servers", ManagedDirectives.LeaveOut),
-        ("quorumListenOnAllIPs", "the name of a pod resolves only some time after its start",
-            ManagedDirectives.LeaveOut),
-        ("4lw.commands.whitelist", "probes and scripts need srvr, mntr and ruok", ManagedDirectives.LeaveOut),
-        ("admin.enableServer", "everyone could use it without a password", ManagedDirectives.LeaveOut),
-        ("db.autocreate", "a server that has lost its disk would vote without the data", ManagedDirectives.LeaveOut),
-        ("forceSync", "a crash of the machine would lose acknowledged writes", ManagedDirectives.LeaveOut),
-        ("metricsProvider.className metricsProvider.httpPort", "there is an argument for it", "Use `Metrics`."),
-        ("secureClientPort serverCnxnFactory sslQuorum portUnification", "there is an argument for it", "Use `Tls`."),
-        ("DigestAuthenticationProvider.superDigest", "it would be in previews and in the state as plain text",
-            "Use `Password`."));
+    private static readonly DirectiveRefusal[] s_refusals =
+    [
+        new(Server, "the running ensemble manages the list of servers", "Use `Servers`."),
+        new("dataDir dataLogDir", "the volumes are mounted at /data and /log"),
+        new("clientPort clientPortAddress", "Services, probes and other pods use port 2181"),
+        new("dynamicConfigFile configFileBackup", "start.sh sets the file that the ensemble manages"),
+        new("reconfigEnabled standaloneEnabled peerType", "votes are changed in the running ensemble"),
+        new("localSessionsEnabled", "votes are changed through global sessions"),
+        new("skipACL", "everyone could change the voting servers"),
+        new("quorumListenOnAllIPs", "the name of a pod resolves only some time after its start"),
+        new("4lw.commands.whitelist", "probes and scripts need srvr, mntr and ruok"),
+        new("admin.enableServer", "everyone could use it without a password"),
+        new("db.autocreate", "a server that has lost its disk would vote without the data"),
+        new("forceSync", "a crash of the machine would lose acknowledged writes"),
+        new("metricsProvider.className metricsProvider.httpPort", "there is an argument for it", "Use `Metrics`."),
+        new("secureClientPort serverCnxnFactory sslQuorum portUnification", "there is an argument for it",
+            "Use `Tls`."),
+        new("DigestAuthenticationProvider.superDigest", "it would be in previews and in the state as plain text",
+            "Use `Password`."),
+    ];
 
     public static string Where(string name) => $"ZookeeperEnsemble \"{name}\"";
 
@@ -148,9 +146,9 @@ internal static class ZookeeperValidation
                     "Config", key, "A directive of zoo.cfg is one word of letters, digits and dots.",
                     "Use the name from ZooKeeper's administrator's guide.");
             }
-            else if (s_managed.Find(managedName) is { } reason)
+            else if (Array.Find(s_refusals, refusal => refusal.Covers(managedName)) is { } refusal)
             {
-                ManagedDirectives.Refuse("Config", key, reason, violations);
+                refusal.Report("Config", key, violations);
             }
             else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n', '\\') >= 0)
             {

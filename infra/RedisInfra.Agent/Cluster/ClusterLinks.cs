@@ -4,6 +4,7 @@ using RedisInfra.Agent.Servers;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
@@ -17,7 +18,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
     /// <summary>The member has rejoined when no other member was missing in this many rounds in a row.</summary>
     private const int CompleteRounds = 5;
 
-    private const string ReplicationTimeout = "repl-timeout";
+    private const string ReplicationTimeout = ReplicaLink.TimeoutSetting;
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_handshakeTimeout = TimeSpan.FromSeconds(1.5);
@@ -79,7 +80,11 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
 
         // A repl-timeout of 1 may also be left over from an interrupted reload.
         if ((await server.GetSettingsAsync(ReplicationTimeout))[ReplicationTimeout] == "1")
-            await server.SetAsync(ReplicationTimeout, files.DeclaredValue(ReplicationTimeout, "60"));
+        {
+            var declared = files.Configure(files.State)
+                .DeclaredValue(ReplicationTimeout, $"{ReplicaLink.DefaultTimeoutSeconds}");
+            await server.SetAsync(ReplicationTimeout, declared);
+        }
     }
 
     private Task<bool> WaitForLinkAsync(TimeSpan timeout)

@@ -250,7 +250,7 @@ internal sealed class MemoryGuard
     {
         var declared = ConfigText.Settings(_files.Access.Settings);
         return _server.SetAsync(Defragmentation.Settings.Keys.ToDictionary(
-            name => name, name => declared.GetValueOrDefault(name) ?? LiveDirectives.DefaultOf(name, "")!));
+            name => name, name => declared.GetValueOrDefault(name) ?? KnownDirectives.DefaultOf(name, "")!));
     }
 
     /// <summary>Remembers the plan, and counts and logs what is new in it.</summary>

@@ -25,7 +25,7 @@ public static class ArgumentErrors
     public static readonly DiagnosticDescriptor UnsupportedSetting = new(
         "RI2015",
         Text: "A setting, a resource option or a directive in `Config` can't work with this component, or the "
-            + "component sets it itself.",
+            + "component sets it itself. `Config` also refuses directives that aren't tested.",
         Cause: "",
         Remedy: "Remove the setting. If there is an alternative, the message names it.");
 

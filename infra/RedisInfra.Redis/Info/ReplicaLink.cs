@@ -15,6 +15,12 @@ public static class ReplicaLink
     /// <summary>The value of <see cref="PingSetting"/> unless another value is declared.</summary>
     public const int DefaultPingSeconds = 2;
 
+    /// <summary>The directive for the seconds of silence after which a master or a replica drops their link.</summary>
+    public const string TimeoutSetting = "repl-timeout";
+
+    /// <summary>The default of <see cref="TimeoutSetting"/> (redis.conf).</summary>
+    public const int DefaultTimeoutSeconds = 60;
+
     /// <summary>A replica confirms its offset every second.</summary>
     public const int MaxLagSeconds = 2;
 

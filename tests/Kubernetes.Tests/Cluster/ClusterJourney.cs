@@ -146,6 +146,23 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
+    public async Task Up_DirectiveLosesKeysOrKeepsServersFromStarting_RestartsNothing()
+    {
+        var starts = await Project.PodStartsAsync();
+
+        Project.Set("orders.unsupportedConfig", "{ repl-diskless-load: flushdb }");
+        (await Project.UpAsync()).Refused("RI2003 ", "repl-diskless-load");
+        Project.Set("orders.unsupportedConfig", "{ no-such-directive: 1 }");
+        (await Project.UpAsync()).Failed("RI4813 ", "no-such-directive", "No pod was restarted");
+        Project.Set("orders.unsupportedConfig", null);
+        (await Project.UpAsync()).Succeeded();
+
+        Assert.Equal(starts, await Project.PodStartsAsync());
+        await IsAsDeclaredAsync(shards: 3);
+        await Cluster.HasKeysAsync();
+    }
+
+    [Step]
     public async Task Up_SettingNeedsARestart_LocksOutOtherCommandsAndLosesNoWrite()
     {
         var pvcs = await ListPvcsAsync();

@@ -24,7 +24,7 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         Project.Set("cache", Server("256Mi", $$"""
             {{SmallDeployment.Claims}}
             maxMemoryPolicy: volatile-lru
-            config: { auto-aof-rewrite-percentage: 0 }
+            config: { auto-aof-rewrite-min-size: 1gb }
             service: { type: LoadBalancer }
             """));
         Project.Set("bare", Server("64Mi", $"""

@@ -20,7 +20,8 @@ public sealed class LiveSettingsTests
         {
             await server.WaitUntilListeningAsync(deadline.Token);
             var known = 0;
-            foreach (var name in LiveDirectives.Names)
+            var live = KnownDirectives.Names.Where(KnownDirectives.IsLive).ToList();
+            foreach (var name in live)
             {
                 var lines = (await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "GET", name]))
                     .TrimEnd('\n').Split('\n');
@@ -28,12 +29,12 @@ public sealed class LiveSettingsTests
                     continue;
                 known++;
                 var value = lines.Length > 1 ? lines[1] : "";
-                Assert.Equal((name, value), (name, LiveDirectives.DefaultOf(name, version == "valkey" ? "9.1" : "")));
+                Assert.Equal((name, value), (name, KnownDirectives.DefaultOf(name, version == "valkey" ? "9.1" : "")));
                 var reply = await RedisCli.RunAsync(deadline.Token, ["-p", $"{port}", "CONFIG", "SET", name, value]);
                 Assert.Equal($"{name}: OK", $"{name}: {reply.Trim()}");
             }
 
-            Assert.InRange(known, LiveDirectives.Names.Count - 3, LiveDirectives.Names.Count);
+            Assert.InRange(known, live.Count - 3, live.Count);
         }
 
         Directory.Delete(folder, recursive: true);

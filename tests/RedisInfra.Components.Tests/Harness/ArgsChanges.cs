@@ -95,6 +95,7 @@ internal static class ArgsChanges
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Config"] = args => args.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
+        ["UnsupportedConfig"] = args => args.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },
         ["Modules"] = args => args.Modules = [new RedisModule("/modules/a.so")],
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

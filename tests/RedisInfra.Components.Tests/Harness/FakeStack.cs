@@ -25,7 +25,7 @@ internal sealed class FakeStack
     private static readonly string[] s_keysOfAPool =
     [
         "shards", "replicasPerShard", "storage", "resources", "maxMemoryPolicy", "maxMemoryPercent", "onRingChange",
-        "allowDataLoss",
+        "allowDataLoss", "config", "unsupportedConfig",
     ];
 
     private static readonly IDeserializer s_yaml =

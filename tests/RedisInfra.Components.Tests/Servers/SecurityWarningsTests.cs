@@ -21,6 +21,10 @@ public sealed class SecurityWarningsTests
         ]);
 
     [Fact]
+    public async Task Warnings_ProtectionIsOffInUnsupportedConfig_AreReportedToo() =>
+        Assert.Equal(["RI2390"], await CodesAsync(new() { UnsupportedConfig = { ["enable-module-command"] = "yes" } }));
+
+    [Fact]
     public async Task Warnings_VulnerableImages_NameEachArgumentOnce()
     {
         const string Old = "redis:7.4.2";
@@ -38,11 +42,6 @@ public sealed class SecurityWarningsTests
 
         Assert.Equal([1, 2, 1, 2, 1], warnings.Select(found => found.Count(warning => warning.Code == "RI2070")));
     }
-
-    [Theory]
-    [InlineData("primaryauth")]
-    [InlineData("primaryuser")]
-    public void Find_NameOfValkey_IsRefusedToo(string name) => Assert.NotNull(ManagedDirectives.Create().Find(name));
 
     private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
     {

@@ -45,6 +45,7 @@ public sealed class ArgsTests
         ["Pool.Restore"] = args => args.Pools[0].Restore = Backups.RestoreTests.Usual(),
         ["Pool.Modules"] = args => args.Pools[0].Modules = [new RedisModule("/modules/a.so")],
         ["Pool.Config"] = args => args.Pools[0].Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
+        ["Pool.UnsupportedConfig"] = args => args.Pools[0].UnsupportedConfig = new() { ["search-timeout"] = "1" },
         ["Proxy.Replicas"] = args => args.Proxy.Replicas = 3,
         ["Proxy.Image"] = args => args.Proxy.Image = "twemproxy:1",
         ["Proxy.MbufBytes"] = args => args.Proxy.MbufBytes = 512,

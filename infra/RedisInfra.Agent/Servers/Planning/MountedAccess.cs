@@ -8,7 +8,7 @@ namespace RedisInfra.Agent.Servers.Planning;
 /// <param name="Version">Differs whenever the kubelet has written the files again.</param>
 /// <param name="Revision">The revision of the deployment's Secret. Certificates may come from another Secret.</param>
 /// <param name="Users">The users, as lines of redis.conf.</param>
-/// <param name="Settings">The declared <see cref="LiveDirectives"/>, as lines of redis.conf.</param>
+/// <param name="Settings">The declared <see cref="KnownDirectives"/> that are live, as lines of redis.conf.</param>
 /// <param name="Ports">"plain", "tls" or both, and "mutual" if clients need a certificate.</param>
 /// <param name="AdminPassword">The password of the deployment's administrator.</param>
 /// <param name="Certificates">Null without TLS.</param>

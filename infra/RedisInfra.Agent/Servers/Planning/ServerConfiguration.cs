@@ -152,7 +152,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         var removed = State.LastSentSettings?.Keys.Except(DesiredSettings.Keys).Where(now.Settings.ContainsKey) ?? [];
         foreach (var name in removed)
         {
-            var fallback = inConfigFile.GetValueOrDefault(name) ?? LiveDirectives.DefaultOf(name, valkeyVersion);
+            var fallback = inConfigFile.GetValueOrDefault(name) ?? KnownDirectives.DefaultOf(name, valkeyVersion);
             if (fallback is not null)
                 changes[name] = fallback;
         }
@@ -173,8 +173,11 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     }
 
     /// <summary>The min-replicas-to-write of a server that isn't fenced.</summary>
-    public string DeclaredMinReplicas() =>
-        ConfigText.Settings($"{Config}\n{Access.Settings}").GetValueOrDefault(WriteFence.ReplicasSetting, "0");
+    public string DeclaredMinReplicas() => DeclaredValue(WriteFence.ReplicasSetting, "0");
+
+    /// <summary>The value of a directive in the live settings, or else in redis.conf.</summary>
+    public string DeclaredValue(string directive, string defaultValue) =>
+        ConfigText.Settings($"{Config}\n{Access.Settings}").GetValueOrDefault(directive, defaultValue);
 
     /// <summary>The directives for ports and TLS, which are set together; none if the server has them all.</summary>
     /// <param name="hasNewCertificates">Whether the server must read <see cref="TlsFiles"/> again.</param>

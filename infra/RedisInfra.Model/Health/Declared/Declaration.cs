@@ -35,6 +35,10 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     /// <summary>The PVCs of a stopped deployment's servers. Null if the deployment runs: its pods name them.</summary>
     public IReadOnlyList<string>? StoppedPvcs { get; init; }
 
+    /// <summary>The names in UnsupportedConfig, without their values; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? UnsupportedDirectives { get; init; }
+
     /// <summary>The StatefulSets and Deployments.</summary>
     public IEnumerable<DeclaredObject> Workloads =>
         Objects.Where(declared => declared.Kind is Kinds.StatefulSet or Kinds.Deployment);

@@ -144,6 +144,15 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     /// <summary>The user has chosen these risks, so they are only notes.</summary>
     private IEnumerable<Finding> DeclaredRisks()
     {
+        if (declaration.UnsupportedDirectives is { } directives)
+        {
+            yield return new(HealthLevel.Ok, HealthErrors.DeclaredRisk.At(
+                declaration.Redundancy?.Deployment ?? "",
+                $"The setting unsupportedConfig has {string.Join(", ", directives)}.",
+                cause: "RedisInfra isn't tested with such directives, so setting or removing one may lose keys.",
+                remedy: "Try changes on a copy first: see docs/reference/directives.md."));
+        }
+
         foreach (var workload in declaration.Workloads)
         {
             var durability = observation.Find(workload.Kind, workload.Name)?.Durability;
