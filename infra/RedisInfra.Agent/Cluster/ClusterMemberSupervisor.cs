@@ -14,7 +14,7 @@ namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
-/// While all is well, only the <see cref="SpreadCoordinator"/> queries other members, once an hour.
+/// While all is well, only the <see cref="LagWatch"/> and the <see cref="SpreadCoordinator"/> query other members.
 /// </summary>
 internal sealed class ClusterMemberSupervisor : ServerSupervisor
 {
@@ -57,7 +57,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _responder = new ClusterResponder(
             Files, Server, _roles, _watch, () => _state.StatusWithoutServer,
             switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
-        _switchover = new Switchover(Files, Server, _peers, _actions);
+        _switchover = new Switchover(Files, Server, _peers, _actions, Lag);
         _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyWatcher(Files, Server, _peers);
         _elections = new ElectionGuard(Files, Server);
@@ -73,7 +73,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
                 return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
             if (status.IsReady && (_fence.Reason ?? _joiner.Problem ?? _copy.Problem) is { } problem)
                 return status with { IsReady = false, Reason = problem };
-            return status;
+            return Lag.Review(status);
         }
     }
 
@@ -276,6 +276,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             return false;
         var info = InfoText.Parse(replies[2].IsError ? replies[0].Text : $"{replies[0].Text}\n{replies[2].Text}");
         _state = _state with { LastPosition = MasterPosition.From(info) };
+        var isMaster = info.Text("role") == "master";
+        var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
+        Lag.Step(isMaster, info.Text("master_replid"), offset);
         RejoinOnce();
         await ReviewFenceAsync();
 

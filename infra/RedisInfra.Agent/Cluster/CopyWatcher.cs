@@ -106,7 +106,7 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
 
         if (_state.PeersCountedAt is not { } countedAt || _pod.Time.GetElapsedTime(countedAt) > s_memberListInterval)
             _state = _state with { DeclaredPeers = files.Cluster.Names.ShardPeers.Count, PeersCountedAt = now };
-        return replication.Replicas.Count(ReplicaLink.IsInSync) < _state.DeclaredPeers;
+        return replication.Replicas.Count(ReplicaLink.IsHeard) < _state.DeclaredPeers;
     }
 
     /// <returns>Why the member's role doesn't make it a copy of its shard; null if the role is right.</returns>

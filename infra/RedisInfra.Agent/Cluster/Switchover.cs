@@ -13,10 +13,11 @@ namespace RedisInfra.Agent.Cluster;
 /// Prepares the stop of a cluster's member, and executes the decisions of <see cref="SwitchoverPlanner"/>. A master
 /// also switches over if it can't write its files, or on request.
 /// </summary>
-internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions)
+internal sealed class Switchover(
+    ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions, LagWatch lag)
 {
-    /// <summary>Longer than a step whose queries time out. The pause ends by itself if the agent fails.</summary>
-    private const string PauseMs = "4000";
+    /// <summary>Longer than an order and a query that time out. The pause ends by itself if the agent fails.</summary>
+    private const string PauseMs = "6000";
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_clientListTimeout = TimeSpan.FromSeconds(5);
@@ -71,15 +72,15 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var input = new SwitchoverInput(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
         {
             ClosedFor = _pod.Time.GetElapsedTime(_state.SlotsOpenAt),
-            InSync = [.. replication.Replicas.Where(ReplicaLink.IsInSync).Select(replica => replica.Text("ip"))],
+            InSync = ReplicaLink.InSync(replication, lag.InSyncOffset),
+            IsHoldingWrites = _state.IsHoldingWrites,
             HasLink = hasLink,
             IsMasterLeaving = _state.IsMasterLeaving,
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        await HoldWritesAsync(decision, self);
         await ExecuteAsync(decision, self);
-        if (decision.Step == NodeStep.PauseWrites)
-            await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
         if (decision.Step == NodeStep.Stop)
             _mayStop.TrySetResult();
         return isLeaving || input.Waited < NodeOrder.Timeout;
@@ -121,6 +122,23 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         if (decision.Step == NodeStep.SwitchOver)
             await _clients.BeforeDemotionAsync();
         await actions.ExecuteAsync(decision, self: self);
+    }
+
+    /// <summary>Begins or renews the pause, and ends it after the switchover, so that writers are redirected.</summary>
+    private async Task HoldWritesAsync(NodeDecision decision, NodeRecord self)
+    {
+        var wasHolding = _state.IsHoldingWrites;
+        var isOrderingAgain = wasHolding && decision.Step == NodeStep.SwitchOver;
+        if (decision.Step == NodeStep.PauseWrites || isOrderingAgain)
+        {
+            _state = _state with { IsHoldingWrites = true };
+            await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
+        }
+        else if (wasHolding && self.Master is not null)
+        {
+            await server.SendAsync("CLIENT", "UNPAUSE");
+            _state = _state with { IsHoldingWrites = false };
+        }
     }
 
     private static List<string> OnlineReplicas(InfoText replication) =>
@@ -191,5 +209,8 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
 
         /// <inheritdoc cref="SwitchoverInput.IsMasterLeaving"/>
         public bool? IsMasterLeaving { get; init; }
+
+        /// <inheritdoc cref="SwitchoverInput.IsHoldingWrites"/>
+        public bool IsHoldingWrites { get; init; }
     }
 }

@@ -25,7 +25,9 @@ internal sealed class MemberFence(ServerFiles files, LocalServer server)
     /// <param name="set">What the others have answered.</param>
     /// <param name="askedAt">The timestamp before the others were asked.</param>
     /// <param name="minReplicas">The server's min-replicas-to-write, when it was last read; null if never.</param>
-    public async Task UpdateAsync(MemberReport self, SentinelObservation set, long askedAt, int? minReplicas)
+    /// <param name="hasFailedToSwitchOver">Whether a switchover has failed since the pod began to stop.</param>
+    public async Task UpdateAsync(
+        MemberReport self, SentinelObservation set, long askedAt, int? minReplicas, bool hasFailedToSwitchOver)
     {
         var mayBeMaster = self.Phase == MemberPhase.Unreachable
             || (self.Phase == MemberPhase.Running && (self.IsMaster || self.IsSwitchingOver));
@@ -41,11 +43,11 @@ internal sealed class MemberFence(ServerFiles files, LocalServer server)
         var isClosed = await _fence.IsClosedAsync(minReplicas);
 
         // The time that this agent has needed for the query says nothing about the network.
-        var step = MasterFence.Next(self, set, _pod.Time.GetElapsedTime(_provenAt, askedAt));
+        var step = MasterFence.Next(self, set, _pod.Time.GetElapsedTime(_provenAt, askedAt), hasFailedToSwitchOver);
         if (step == FenceStep.Open && isClosed)
             await _fence.OpenAsync(self.IsMaster ? "this member is still the master" : "this member is a replica now");
         else if (step == FenceStep.Close || isClosed)
-            await _fence.CloseAsync(MasterFence.Explain(self, set));
+            await _fence.CloseAsync(MasterFence.Explain(self, set, hasFailedToSwitchOver));
     }
 
     private void NoteProof(long timestamp, TimeSpan age) =>

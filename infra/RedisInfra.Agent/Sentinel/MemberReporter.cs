@@ -1,5 +1,4 @@
 using RedisInfra.Agent.Pods;
-using RedisInfra.Agent.Sentinel.Planning;
 using RedisInfra.Agent.Servers;
 using RedisInfra.Contract.Sentinel;
 using RedisInfra.Contract.Servers;
@@ -8,14 +7,11 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Creates the report about this pod's member. Other agents can ask for it at any time.</summary>
-internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms)
+internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms, LagWatch lag)
 {
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ReportReader _reader = new(files.Pod.Host, server.SendManyAsync);
-
-    /// <summary>The server's offsets in the last seconds, oldest first.</summary>
-    private (long At, long Offset)[] _offsets = [];
 
     /// <summary>
     /// The server's last report from when it was running. Reports repeat it while the server is down.
@@ -42,10 +38,8 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
     {
         try
         {
-            var due = _offsets.LastOrDefault(sample => IsDue(sample.At));
-            var report = await _reader.ReadMemberAsync(files.Access.PingSeconds, due.Offset)
+            var report = await _reader.ReadMemberAsync(files.Access.PingSeconds, lag.InSyncOffset)
                 .WaitAsync(s_answerTimeout, files.Pod.Time);
-            NoteOffset(report, due.At);
             var state = files.State;
             var hasAllData = state is { HasLoaded: true, Conversion: Conversion.None };
             if (!hasAllData || report.Phase != MemberPhase.Running)
@@ -64,15 +58,5 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
         {
             return MemberPhase.Unreachable;
         }
-    }
-
-    private bool IsDue(long timestamp) => files.Pod.Time.GetElapsedTime(timestamp) >= MasterFence.MinSilence;
-
-    /// <summary>Forgets the offsets that are no longer needed, and all if the replication ID changed.</summary>
-    private void NoteOffset(MemberReport report, long neededSince)
-    {
-        var isSameHistory = report.ReplicationId == LastRunning.ReplicationId;
-        var needed = _offsets.Where(sample => isSameHistory && sample.At >= neededSince);
-        _offsets = [.. needed, (files.Pod.Time.GetTimestamp(), report.Offset)];
     }
 }

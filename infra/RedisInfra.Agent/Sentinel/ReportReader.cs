@@ -14,17 +14,14 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         [RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Create("PING")];
 
     /// <param name="pingSeconds">The seconds between the pings of a master.</param>
-    /// <param name="dueOffset">The offset that a replica must have acknowledged to keep up.</param>
-    public async Task<MemberReport> ReadMemberAsync(int pingSeconds, long dueOffset = 0)
+    /// <param name="inSyncOffset">The offset that a replica must have acknowledged to be in sync.</param>
+    public async Task<MemberReport> ReadMemberAsync(int pingSeconds, long inSyncOffset = 0)
     {
         var replies = await send(s_memberCommands);
         var info = InfoText.Parse(Require(replies[0]).Text);
-        var keepingUp = info.Replicas.Where(ReplicaLink.IsInSync)
-            .Where(replica => replica.Number("offset") >= dueOffset);
-        return MemberReport.From(host, info, pingSeconds) with
+        return MemberReport.From(host, info, pingSeconds, inSyncOffset) with
         {
             HasDiskError = replies[1].ErrorCode == "MISCONF",
-            KeepingUp = [.. keepingUp.Select(replica => replica.Text("ip"))],
         };
     }
 

@@ -48,7 +48,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp());
         _terms = new TermFile(pod);
-        _reporter = new MemberReporter(Files, Server, _terms);
+        _reporter = new MemberReporter(Files, Server, _terms, Lag);
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning);
         _fence = new MemberFence(Files, Server);
         _lockout = new ClientLockout(Files, Server);
@@ -66,7 +66,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             if (IsFenced)
                 return status with { IsReady = false, Reason = "it is fenced, and refuses writes" };
             var isLinked = _state.LinkedAt is { } linkedAt && Pod.Time.GetElapsedTime(linkedAt) < s_readyWithoutLink;
-            return status with { IsReady = Files.State.HasJoined && isLinked, Reason = _state.Decision.Reason };
+            var isCopy = Files.State.HasJoined && isLinked;
+            return Lag.Review(status with { IsReady = isCopy, Reason = _state.Decision.Reason });
         }
     }
 
@@ -102,7 +103,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     protected override async Task<EndPoint?> FindMasterAgentAsync()
     {
         var master = (await Server.InfoAsync("replication")).Text("master_host");
-        return _peers.FindAddress(master) is { } address ? new IPEndPoint(address, PodLayout.PeerPort) : null;
+
+        // On a congested link, the master may have missed the short timeout of the last query.
+        return _peers.FindLastAddress(master) is { } address ? new IPEndPoint(address, PodLayout.PeerPort) : null;
     }
 
     protected override async Task<TimeSpan> StepAsync()
@@ -148,7 +151,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             MissingQuorum = MemberPlanner.CannotElect(self, set) ? set.DescribeUnreachable() : null,
         };
         WatchPromotion(self, set);
-        await _fence.UpdateAsync(self, set, startedAt, MinReplicas);
+
+        // After a failed switchover, the fence closes before the lockout ends, so that no write slips in.
+        await _fence.UpdateAsync(self, set, startedAt, MinReplicas, _state.HasFailedToSwitchOver);
         if (MemberPlanner.IsAwaited(self, set))
             await Server.AcknowledgeAsync();
         if (_lockout.IsActive && MemberPlanner.MayAdmitClients(self, set, _lockout.Age))
@@ -219,12 +224,18 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         var isSteadyMaster = isRunning && self is { IsMaster: true, IsSwitchingOver: false };
         if (isRunning && (self.IsMaster || self.IsLinkUp))
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
+        if (isRunning)
+            Lag.Step(self.IsMaster, self.ReplicationId!, self.Offset);
         if (isRunning && self.IsMaster)
             _writes.NoteMaster(new(self.ReplicationId!, self.Offset, self.Changes));
         if (self.IsLinkStale)
             _state = _state with { LinkedAt = null };
         if (isSteadyMaster && _state.Successor is { } successor)
+        {
             Pod.Log.Write(EventNames.FailedSwitchover, $"{successor} wasn't promoted, so this member stays the master");
+            _state = _state with { HasFailedToSwitchOver = self.IsLeaving };
+        }
+
         if (isDown || (isRunning && !self.IsSwitchingOver))
             _state = _state with { Successor = null };
         _proxies.Publish(_lockout.IsActive ? self with { IsSwitchingOver = true } : self);
@@ -359,5 +370,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <summary>The replica to which this agent is switching over; null if no switchover is under way.</summary>
         public string? Successor { get; init; }
+
+        /// <summary>Whether a switchover has failed since the pod began to stop.</summary>
+        public bool HasFailedToSwitchOver { get; init; }
     }
 }

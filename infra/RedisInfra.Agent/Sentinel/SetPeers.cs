@@ -59,6 +59,9 @@ internal sealed class SetPeers
     /// <inheritdoc cref="PeerDirectory.FindConfirmed"/>
     public IPAddress? FindAddress(string host) => _directory.FindConfirmed(host);
 
+    /// <inheritdoc cref="PeerDirectory.FindLast"/>
+    public IPAddress? FindLastAddress(string host) => _directory.FindLast(host);
+
     public Task<PeerMessage> AnswerAsync(PeerMessage question)
     {
         _directory.Learn(question);

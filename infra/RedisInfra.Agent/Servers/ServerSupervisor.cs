@@ -30,6 +30,7 @@ internal class ServerSupervisor : RedisSupervisor
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
         _flushes = new FlushKeeper(Files, Server);
+        Lag = new LagWatch(pod, FindMasterAgentAsync);
         if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off } memory)
             _guard = new MemoryGuard(Files, memory, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
@@ -48,6 +49,8 @@ internal class ServerSupervisor : RedisSupervisor
         Damage = Damage,
         FailedToLoad = Files.State.FailedToLoad,
     };
+
+    protected LagWatch Lag { get; }
 
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>
     protected string? Damage => _state.Check?.Result.Damage;
@@ -113,9 +116,11 @@ internal class ServerSupervisor : RedisSupervisor
     }
 
     /// <summary>Answers other agents for as long as this agent runs.</summary>
-    /// <param name="answer">Answers the questions that aren't for the memory guard.</param>
+    /// <param name="answer">Answers the questions that aren't about memory or lag.</param>
     protected Task ServePeersAsync(Func<PeerMessage, Task<PeerMessage>> answer) => Pod.ServePeersAsync(question =>
     {
+        if (question.AsksForOffsets)
+            return Task.FromResult(new PeerMessage(Pod.Host) { Offsets = Lag.Offsets });
         if (question.WriterWait is not { } wait)
             return answer(question);
         _guard?.SlowForReplica(wait);

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Contract.Sentinel;
@@ -65,15 +64,8 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>The replicas that are connected to it.</summary>
     public IReadOnlyList<string>? Replicas { get; init; }
 
-    /// <summary>The <see cref="Replicas"/> that it has heard recently.</summary>
+    /// <summary>The <see cref="Replicas"/> that it has heard recently, and that keep up with its writes.</summary>
     public IReadOnlyList<string>? InSync { get; init; }
-
-    /// <summary>
-    /// The replicas of <see cref="InSync"/> that also keep up with its writes. After a cut, a replica can be heard
-    /// while TCP still holds the writes back. Only the member's own agent knows this.
-    /// </summary>
-    [JsonIgnore]
-    public IReadOnlyList<string> KeepingUp { get; init; } = [];
 
     /// <summary>Whether the member is a replica with a priority above 0.</summary>
     public bool IsPromotable { get; init; }
@@ -99,7 +91,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <param name="host">The member's host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
     /// <param name="pingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
-    public static MemberReport From(string host, InfoText info, int pingSeconds = ReplicaLink.DefaultPingSeconds) =>
+    /// <param name="inSyncOffset">The offset that a replica must have acknowledged to be in sync.</param>
+    public static MemberReport From(
+        string host, InfoText info, int pingSeconds = ReplicaLink.DefaultPingSeconds, long inSyncOffset = 0) =>
         new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
         {
             IsMaster = info.Text("role") == "master",
@@ -116,7 +110,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             PreviousId = info.Text("master_replid2"),
             PreviousOffset = info.Number("second_repl_offset") - 1,
             Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
-            InSync = [.. info.Replicas.Where(ReplicaLink.IsInSync).Select(replica => replica.Text("ip"))],
+            InSync = ReplicaLink.InSync(info, inSyncOffset),
             IsPromotable = info.Number("slave_priority") > 0,
         };
 

@@ -24,6 +24,9 @@ public static class ReplicaLink
     /// <summary>A replica confirms its offset every second.</summary>
     public const int MaxLagSeconds = 2;
 
+    /// <summary>A replica that is in sync has acknowledged all writes of this age.</summary>
+    public static readonly TimeSpan InSyncLag = TimeSpan.FromSeconds(3);
+
     /// <summary>
     /// The value of <see cref="PingSetting"/> in these lines of redis.conf, or the default. Only that line is
     /// parsed, so that a malformed other setting doesn't hide the state of the link.
@@ -63,8 +66,21 @@ public static class ReplicaLink
 
     /// <summary>Whether a master has heard this replica recently.</summary>
     /// <param name="replica">One of the master's <see cref="InfoText.Replicas"/>.</param>
-    public static bool IsInSync(InfoText replica) =>
+    public static bool IsHeard(InfoText replica) =>
         replica.Text("state") == "online" && replica.Number("lag") <= MaxLagSeconds;
+
+    /// <summary>
+    /// The addresses of the replicas that a master has heard recently, and that keep up with its writes. On a congested
+    /// link and after a cut, a replica can be heard while TCP still holds the writes back.
+    /// </summary>
+    /// <param name="master">The master's answer to INFO replication.</param>
+    /// <param name="inSyncOffset">The master's offset <see cref="InSyncLag"/> ago; 0 if it isn't known.</param>
+    public static IReadOnlyList<string> InSync(InfoText master, long inSyncOffset) =>
+    [
+        .. from replica in master.Replicas
+           where IsHeard(replica) && replica.Number("offset") >= inSyncOffset
+           select replica.Text("ip"),
+    ];
 
     /// <summary>Whether a server is a replica that hasn't had a link since its start.</summary>
     public static bool WasNeverUp(InfoText info) => info.Number("master_link_down_since_seconds") < 0;

@@ -75,7 +75,7 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>When the other masters have flagged this member as failed; null if they don't flag it.</summary>
     public long? FailedAt { get; private set; }
 
-    /// <summary>Until then, the member's replication is far behind.</summary>
+    /// <summary>Until then, the member's replication is behind, but catches up in a switchover.</summary>
     public long SlowUntil { get; set; }
 
     /// <summary>Until then, the member regards the master of another shard as failed.</summary>
@@ -85,13 +85,11 @@ internal sealed class ShardMember : SimulatedPod
 
     public bool IsCut => Now < CutUntil;
 
-    public bool HasFault => IsCut || Files.IsFull || Now < SlowUntil || Now < _world.NoVotesUntil;
+    public bool HasFault => IsCut || IsCongested || Files.IsFull || Now < SlowUntil || Now < _world.NoVotesUntil;
 
     public bool IsRunning => IsStarted && Now >= _loadedAt;
 
     public bool IsMaster => IsRunning && Claim?.Owner == _index;
-
-    public bool IsReady => Agent?.Supervisor.Status.IsReady is true && !IsLeaving;
 
     /// <summary>Whether the server is a master without slots, because its slots have gone to two masters.</summary>
     public bool IsStray { get; private set; }
@@ -225,6 +223,7 @@ internal sealed class ShardMember : SimulatedPod
         ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
         ["CLUSTER", "REPLICATE", _] => Ok(() => IsStray = false),
         ["CLIENT", "PAUSE", var milliseconds, "WRITE"] => Ok(() => _pausedUntil = Now + int.Parse(milliseconds)),
+        ["CLIENT", "UNPAUSE"] => Ok(() => _pausedUntil = 0),
         ["CLUSTER", "FAILOVER", ..] when Upstream == this => Replies.Error("ERR You should send it to a replica"),
         ["CLUSTER", "FAILOVER"] => Ok(() => BeginFailover(Failover.Coordinated)),
         ["CLUSTER", "FAILOVER", var option] => Ok(() => BeginFailover(Enum.Parse<Failover>(option, ignoreCase: true))),
@@ -234,7 +233,8 @@ internal sealed class ShardMember : SimulatedPod
     private string MasterInfo()
     {
         var replicas = _world.Members.Where(member => member.IsConnected && member.Upstream == this)
-            .Select((replica, index) => $"slave{index}:ip={replica.Ip},state=online,lag={replica.SilentSeconds}\n");
+            .Select((replica, index) =>
+                $"slave{index}:ip={replica.Ip},state=online,offset={replica._offset},lag={replica.SilentSeconds}\n");
         return $"role:master\nmaster_repl_offset:{_offset}\nrdb_changes_since_last_save:{Data.Count}\n"
             + string.Concat(replicas);
     }
@@ -335,8 +335,8 @@ internal sealed class ShardMember : SimulatedPod
         IsLinked = master.IsMaster && Hears(master);
         if (IsLinked)
             _linkedAt = Now;
-        var isSwitchover = failover == Failover.Coordinated && wasLinked && IsLinked;
-        if (IsLinked && (!wasLinked || isSwitchover || Now >= SlowUntil))
+        var isSwitchover = failover == Failover.Coordinated && wasLinked && IsLinked && !IsCongested;
+        if (IsLinked && (!wasLinked || isSwitchover || (Now >= SlowUntil && !IsCongested)))
             Copy(master);
 
         var asksForVotes = isSwitchover || failover == Failover.Force || StartsElection();

@@ -147,7 +147,7 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
 
     private static void AnyFault(ShardWorld world, ShardMember member, int duration)
     {
-        var kind = world.Between(0, 10);
+        var kind = world.Between(0, 11);
         world.Log($"fault {kind} at {member.Host} for {duration} ms");
         member.LoadingTime = world.OneIn(3) ? world.Between(0, 40_000) : 0;
         switch (kind)
@@ -173,6 +173,9 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
                 break;
             case 8:
                 member.Files.FullUntil = world.Now + duration;
+                break;
+            case 9:
+                member.CongestedUntil = world.Now + duration;
                 break;
             default:
                 member.IsEphemeral = false;

@@ -65,10 +65,18 @@ internal abstract class SimulatedPod
     /// <summary>Until then, the server's process hangs.</summary>
     public long FrozenUntil { get; set; }
 
+    /// <summary>Until then, a replica hears its master and is heard, but gets no further with the writes.</summary>
+    public long CongestedUntil { get; set; }
+
     /// <summary>The time that the agent needs to answer a peer, because it is starved of CPU.</summary>
     public int AgentDelay { get; set; }
 
     public bool IsFrozen => Now < FrozenUntil;
+
+    public bool IsCongested => Now < CongestedUntil;
+
+    /// <summary>Whether a PodDisruptionBudget counts the pod.</summary>
+    public bool IsReady => Agent?.Supervisor.Status.IsReady is true && !IsLeaving;
 
     public virtual bool HasAofOpen => false;
 
@@ -165,6 +173,13 @@ internal abstract class SimulatedPod
         Agent?.Kill();
         Agent = null;
         _agentStartsAt = Math.Max(_agentStartsAt, Now + downFor);
+    }
+
+    /// <summary>The preStop hook has only run because the agent has failed its liveness probe.</summary>
+    public void RestartOnlyAgent()
+    {
+        _stopDeadline = null;
+        KillAgent(downFor: 1_000);
     }
 
     /// <summary>Ends the server's process at once. The kubelet restarts its container after the time.</summary>

@@ -22,8 +22,6 @@ internal abstract class ManagedPod : SimulatedPod
 
     public bool IsDeclared { get; private set; }
 
-    public bool IsReady => !IsLeaving && Agent?.Supervisor.Status.IsReady is true;
-
     protected Deployment Deployment { get; }
 
     protected LifecycleWorld World => Deployment.World;

@@ -250,7 +250,7 @@ internal sealed class ClusterMember : SimulatedPod
         foreach (var replica in _world.Members)
         {
             if (replica.IsLinked && replica.Master == this)
-                info += $"slave{replica.Index}:ip={replica.Ip},state=online\n";
+                info += $"slave{replica.Index}:ip={replica.Ip},state=online,offset={Writes * BytesPerWrite}\n";
         }
 
         return info;

@@ -62,8 +62,8 @@ internal sealed class SetMember : SimulatedPod
 
     public bool IsListening => Settings.GetValueOrDefault("bind") != "";
 
-    public bool IsHealthy => IsRunning && IsListening && !IsFrozen && !IsLeaving && !IsSwitchingOver && ObeysSentinels
-        && Agent?.Supervisor.Status.IsReady is true && HasPriority;
+    public bool IsHealthy => IsRunning && IsListening && !IsFrozen && !IsCongested && !IsSwitchingOver
+        && ObeysSentinels && IsReady && HasPriority;
 
     public bool HasKeysAnywhere => Data > 0 || OnDisk?.Data > 0;
 
@@ -159,8 +159,12 @@ internal sealed class SetMember : SimulatedPod
     {
         if (IsRunning && !IsFrozen)
         {
-            foreach (var replica in Replicas.Where(replica => replica.IsLinkUp && Reaches(replica)))
-                replica.Take(Data, Position);
+            foreach (var replica in Replicas.Where(replica => replica is { IsLinkUp: true, IsCongested: false }))
+            {
+                if (Reaches(replica))
+                    replica.Take(Data, Position);
+            }
+
             Save();
         }
 
@@ -273,7 +277,7 @@ internal sealed class SetMember : SimulatedPod
         if (!Delivers(source))
             return;
         _heardAt = Now;
-        if (isCopying && Now < _readyAt)
+        if (IsCongested || (isCopying && Now < _readyAt))
             return;
         if (Data > 0 && source.Data == 0)
             throw _world.Fail($"{Host} has keys, and copies {source.Host}, which has none");

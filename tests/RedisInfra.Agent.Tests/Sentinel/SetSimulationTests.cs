@@ -202,7 +202,7 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     /// <returns>The duration of the fault.</returns>
     private static int Fault(SetWorld world)
     {
-        var kind = world.Between(0, 11);
+        var kind = world.Between(0, 12);
         var duration = world.Duration();
         var member = PickMember(world);
         var several = world.Pods.Where(pod => pod == member || world.OneIn(3)).ToList();
@@ -232,6 +232,9 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
             case 9:
                 foreach (var sentinel in world.Sentinels.Where(_ => !world.OneIn(3)))
                     sentinel.Replace(duration);
+                break;
+            case 10:
+                member.CongestedUntil = world.Now + duration;
                 break;
             default:
                 StopPods(world);

@@ -55,9 +55,13 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public void Evaluate_ReplicaIsFarBehind_IsAtRisk() => AssertReport(
-        new HealthReport { Info = "role:master\nmaster_repl_offset:90000000\nslave0:port=6379,state=online,offset=1" },
-        "RI4949 AtRisk", "behind this master");
+    public void Evaluate_ReplicaIsFarBehind_IsAtRisk()
+    {
+        var reply = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "") { IsFarBehind = true } };
+        _cache.ChangePod(0, pod => pod with { IsReady = false, Agent = reply });
+
+        _cache.AssertFindings("RI4949 AtRisk Warn cache-0");
+    }
 
     [Fact]
     public void Evaluate_ServerWaitsWithDamagedFiles_FailsTheUpdate()

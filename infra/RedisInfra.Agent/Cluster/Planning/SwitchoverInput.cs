@@ -20,8 +20,11 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
     /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 
-    /// <summary>The <see cref="Replicas"/> that the master has heard in the last seconds.</summary>
+    /// <summary>The <see cref="Replicas"/> that the master hears, and that keep up with its writes.</summary>
     public IReadOnlyList<string> InSync { get; init; } = [];
+
+    /// <summary>Whether the agent has paused writes since the pod began to stop.</summary>
+    public bool IsHoldingWrites { get; init; }
 
     /// <summary>Whether the server is a replica that gets its master's writes.</summary>
     public bool HasLink { get; init; }

@@ -21,6 +21,9 @@ public static class SwitchoverPlanner
     /// <summary>A master may answer slowly, because its node is busy with many pods that stop at once.</summary>
     private static readonly TimeSpan s_masterReportTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>An order of this age will probably fail, and Redis then ends its own pause.</summary>
+    private static readonly TimeSpan s_overdueOrder = NodeOrder.Timeout / 2;
+
     /// <summary>The next step.</summary>
     /// <param name="input">What the agent knows.</param>
     /// <param name="answers">The reports of the replicas that have answered, by their addresses.</param>
@@ -35,6 +38,18 @@ public static class SwitchoverPlanner
         if (input.ClosedFor < s_settleTime && !isOutOfTime && !input.IsRequested)
             return Wait("the switchover waits until no slot is being moved");
 
+        var decision = PlanMaster(input, answers, isOutOfTime);
+        var hasFailed = input.IsHoldingWrites || input.Order?.Age >= s_overdueOrder;
+
+        // The pod stops in any case, so its replica must get the chance to catch up.
+        return input.IsLeaving && hasFailed && decision.Step == NodeStep.Wait
+            ? new(NodeStep.PauseWrites, $"the pod stops, so writes wait: {decision.Reason}")
+            : decision;
+    }
+
+    private static NodeDecision PlanMaster(
+        SwitchoverInput input, IReadOnlyDictionary<string, NodeReport> answers, bool isOutOfTime)
+    {
         if (input.Order is { } order && MayTakeEffect(order))
             return Wait($"{order.Replica} is being promoted");
         var candidates = input.Replicas.Where(IsWanted)
@@ -101,14 +116,14 @@ public static class SwitchoverPlanner
     }
 
     /// <summary>
-    /// A pod can be evicted in the seconds before its cut-off replica becomes unready. That replica may be elected when
-    /// the master has stopped, so the master acknowledges no more writes, and waits for the network to heal.
+    /// A pod can be evicted in the seconds before its cut-off or slow replica becomes unready. That replica may be
+    /// elected when the master has stopped, so the master acknowledges no more writes, and waits for the replica.
     /// </summary>
     private static NodeDecision AwaitReplicas(SwitchoverInput input, List<string> replicas)
     {
         var hosts = string.Join(' ', replicas);
         return input.IsLeaving && !replicas.Any(input.InSync.Contains)
-            ? new(NodeStep.PauseWrites, $"the pod stops, and the master is cut off from its replicas {hosts}")
+            ? new(NodeStep.PauseWrites, $"the pod stops, and the replicas {hosts} don't get its writes")
             : Wait($"the replicas {hosts} don't answer, or have lost their link to this master");
     }
 

@@ -20,7 +20,9 @@ public static class MasterFence
     /// <param name="self">The member.</param>
     /// <param name="set">What the others have just answered.</param>
     /// <param name="sinceProof">The time since the member last had a proof, or wasn't a master.</param>
-    public static FenceStep Next(MemberReport self, SentinelObservation set, TimeSpan sinceProof)
+    /// <param name="hasFailedToSwitchOver">Whether a switchover has failed since the pod began to stop.</param>
+    public static FenceStep Next(
+        MemberReport self, SentinelObservation set, TimeSpan sinceProof, bool hasFailedToSwitchOver = false)
     {
         if (self.Phase != MemberPhase.Running)
             return FenceStep.Keep;
@@ -30,8 +32,14 @@ public static class MasterFence
             return self.IsSwitchingOver ? FenceStep.Keep : FenceStep.Open;
 
         var isOverdue = sinceProof >= MinSilence && sinceProof.TotalMilliseconds >= set.Roster.DownAfterMs;
-        if (isOverdue || IsStoppingAlone(self))
+
+        // CLIENT PAUSE can't hold the writes back instead: it also blocks the Sentinels, which would then fail over.
+        if (isOverdue || IsStoppingAlone(self) || hasFailedToSwitchOver)
             return FenceStep.Close;
+
+        // With new writes, the replica could fall behind again before the switchover.
+        if (self.IsLeaving)
+            return FenceStep.Keep;
         return HasProof(self, set) && IsUnchallenged(self, set) ? FenceStep.Open : FenceStep.Keep;
     }
 
@@ -40,7 +48,7 @@ public static class MasterFence
     /// </summary>
     public static TimeSpan? ProofAge(MemberReport self, SentinelObservation set)
     {
-        var acknowledging = self is { Phase: MemberPhase.Running, IsMaster: true } ? self.KeepingUp : [];
+        var acknowledging = self is { Phase: MemberPhase.Running, IsMaster: true } ? self.InSync ?? [] : [];
         var silences = set.Witnesses.Where(witness => set.Roster.Counts(witness.Host))
             .Select(witness => SilenceAt(witness, self, hasAcknowledgements: acknowledging.Count > 0))
             .OfType<TimeSpan>().Order();
@@ -53,10 +61,12 @@ public static class MasterFence
     }
 
     /// <summary>Why a master is fenced, as a clause.</summary>
-    public static string Explain(MemberReport self, SentinelObservation set)
+    public static string Explain(MemberReport self, SentinelObservation set, bool hasFailedToSwitchOver)
     {
-        if (IsStoppingAlone(self))
-            return "its pod stops, and no replica gets its writes";
+        if (hasFailedToSwitchOver)
+            return "its pod stops, and a switchover has failed";
+        if (self.IsLeaving)
+            return "its pod stops, and its replicas may lack writes";
         if (!set.HasQuorum)
             return $"it reaches no majority of the Sentinels, and not all members. {set.DescribeUnreachable()}";
         return HasProof(self, set)

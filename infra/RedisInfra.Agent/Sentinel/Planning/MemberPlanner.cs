@@ -27,8 +27,8 @@ public static class MemberPlanner
             self.Term.ReplicationId == self.ReplicationId && self.Term.Master == (self.Upstream ?? self.Host);
         if (self.IsMaster)
         {
-            var doAllKeepUp = members.All(host => host == self.Host || self.KeepingUp.Contains(host));
-            return isTermCurrent && !self.HasDiskError && doAllKeepUp;
+            var areAllInSync = members.All(host => host == self.Host || self.InSync!.Contains(host));
+            return isTermCurrent && !self.HasDiskError && areAllInSync;
         }
 
         return isTermCurrent && self.IsLinkUp && self.UpstreamPort == port;

@@ -60,7 +60,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
 
     private Finding? CauseOf(ObservedPod pod) =>
         NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? ServerRules.FindFailure(pod)
-        ?? NotReady(pod) ?? AgentUnreachable(pod);
+        ?? FarBehind(pod) ?? NotReady(pod) ?? AgentUnreachable(pod);
 
     private Finding? NodeDown(ObservedPod pod)
     {
@@ -114,6 +114,11 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         var message = HealthErrors.CertificateInvalid.At($"Secret {invalid.Secret}", text);
         return new Finding(HealthLevel.Failing, message) { Subjects = [pod.Name] };
     }
+
+    /// <summary>The agent knows this some seconds before Kubernetes marks the pod as unready.</summary>
+    private static Finding? FarBehind(ObservedPod pod) => pod.Agent?.Status is { IsFarBehind: true }
+        ? Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ReplicaLags)
+        : null;
 
     private static Finding? NotReady(ObservedPod pod)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
@@ -20,9 +19,6 @@ internal static class ServerRules
 
     /// <summary>A disk with less room is nearly full if it is also above <see cref="NearlyFullPercent"/>.</summary>
     private const long AmpleFreeBytes = 2L << 30;
-
-    /// <summary>A replica that works is only behind by the writes that are on their way.</summary>
-    private const long MaxLagBytes = 16 << 20;
 
     /// <summary>A new replica needs one full sync, and a restart or a failover may cause another.</summary>
     private const int ExpectedFullSyncsPerReplica = 2;
@@ -162,11 +158,8 @@ internal static class ServerRules
             yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.SaveFailed);
         if (FullMemory.Check(pod, info) is { } memory)
             yield return new(memory.Is(ServerErrors.MemoryFull) ? HealthLevel.Failing : HealthLevel.AtRisk, memory);
-        if (info.Text("role") != "master")
-            yield break;
-
-        if ((SyncLoop(pod, health, info) ?? Lag(pod, info)) is { } replication)
-            yield return replication;
+        if (info.Text("role") == "master" && SyncLoop(pod, health, info) is { } loop)
+            yield return loop;
     }
 
     private static Finding? SyncLoop(string pod, HealthReport health, InfoText info)
@@ -182,21 +175,6 @@ internal static class ServerRules
             + $"{Amounts.About(HealthReport.SyncWindow)}, and has closed "
             + $"{Amounts.Count(health.RecentBufferDisconnections, "connection")} at its client-output-buffer-limit.";
         return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.RepeatedFullSyncs, text);
-    }
-
-    /// <summary>
-    /// A replica reports its offset once a second, so the writes of about the last two seconds are no lag yet.
-    /// </summary>
-    private static Finding? Lag(string pod, InfoText info)
-    {
-        var offsets = info.Replicas.Where(replica => replica.Text("state") == "online")
-            .Select(replica => replica.Number("offset"));
-        var lag = offsets.Select(offset => info.Number("master_repl_offset") - offset).DefaultIfEmpty().Max();
-        _ = double.TryParse(info.Text("instantaneous_input_kbps"), CultureInfo.InvariantCulture, out var kibPerSecond);
-        if (lag <= MaxLagBytes + (2 * 1024 * kibPerSecond))
-            return null;
-        var text = $"A replica is {Amounts.Bytes(lag)} behind this master.";
-        return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.ReplicaLags, text);
     }
 
     /// <summary>Why a Sentinel set takes no writes, although this member works.</summary>

@@ -25,9 +25,9 @@ public sealed class SwitchoverPlannerTests
     }
 
     [Fact]
-    public void Next_TheReplicaHasDroppedItsLink_WaitsUntilTheOrderExpires()
+    public void Next_TheReplicaHasDroppedItsLink_HoldsWritesUntilTheOrderExpires()
     {
-        Assert.Equal(NodeStep.Wait, Next(4, new() { [Second] = s_replica }).Step);
+        Assert.Equal(NodeStep.PauseWrites, Next(4, new() { [Second] = s_replica }).Step);
         Assert.Equal(Second, Next(5, new() { [Second] = s_replica }).Replica);
     }
 
@@ -45,7 +45,7 @@ public sealed class SwitchoverPlannerTests
         var elected = s_replica with { WasJustElected = true, Offset = 1 };
 
         Assert.Equal(Second, Next(5, new() { [First] = elected, [Second] = s_replica }).Replica);
-        Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = elected }).Step);
+        Assert.Equal(NodeStep.PauseWrites, Next(5, new() { [First] = elected }).Step);
     }
 
     [Fact]
@@ -54,8 +54,12 @@ public sealed class SwitchoverPlannerTests
         var down = s_replica with { IsClusterUp = false, Offset = 1 };
 
         Assert.Equal(Second, Next(5, new() { [First] = down, [Second] = s_replica }).Replica);
-        Assert.Equal(NodeStep.Wait, Next(5, new() { [First] = down }).Step);
+        Assert.Equal(NodeStep.PauseWrites, Next(5, new() { [First] = down }).Step);
     }
+
+    [Fact]
+    public void Next_TheSwitchoverHasFailedAndNoReplicaIsLeft_Stops() =>
+        Assert.Equal(NodeStep.Stop, Next(5, []).Step);
 
     [Fact]
     public void Next_OnlyAStoppingReplicaGetsTheWrites_PausesWrites()

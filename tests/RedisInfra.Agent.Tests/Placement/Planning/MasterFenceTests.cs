@@ -39,7 +39,20 @@ public sealed class MasterFenceTests
         var other = Sentinel("s2") with { Term = new(8, named), IsPromoting = isPromoting };
         var set = Set(s_master) with { Sentinels = [Sentinel("s0"), Sentinel("s1"), other] };
 
-        Assert.Equal(step, MasterFence.Next(s_master with { KeepingUp = ["m1", "m2"] }, set, TimeSpan.Zero));
+        Assert.Equal(step, MasterFence.Next(s_master with { InSync = ["m1", "m2"] }, set, TimeSpan.Zero));
+    }
+
+    [Theory]
+    [InlineData("m1 m2", false, FenceStep.Keep)]
+    [InlineData("m1 m2", true, FenceStep.Close)]
+    [InlineData("", false, FenceStep.Close)]
+    public void Next_WhileThePodStops_ClosesAfterAFailure_AndNeverOpens(string inSync, bool hasFailed, FenceStep step)
+    {
+        var replicas = inSync.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var master = s_master with { IsLeaving = true, InSync = replicas };
+        var set = Set(master) with { Sentinels = [Sentinel("s0"), Sentinel("s1")] };
+
+        Assert.Equal(step, MasterFence.Next(master, set, TimeSpan.Zero, hasFailed));
     }
 
     [Theory]
@@ -49,7 +62,7 @@ public sealed class MasterFenceTests
     [InlineData("m1 m2", true, 2.0)]
     public void ProofAge_IsThatOfAllReplicas_OrOfMostSentinels(string replicas, bool wasInterrupted, double? seconds)
     {
-        var master = s_master with { KeepingUp = replicas.Split(' ', StringSplitOptions.RemoveEmptyEntries) };
+        var master = s_master with { InSync = replicas.Split(' ', StringSplitOptions.RemoveEmptyEntries) };
         var set = Set(master) with { Witnesses = [Heard("s0", 0), Heard("s1", 3_000), Heard("s2", 9_000)] };
 
         Assert.Equal(seconds, MasterFence.ProofAge(master, set)?.TotalSeconds);
