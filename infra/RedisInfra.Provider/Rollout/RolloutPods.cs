@@ -20,6 +20,7 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_creationTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_lagPollInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>The time for the controller to see a change. It includes the election of another controller.</summary>
     private static readonly TimeSpan s_controllerTimeout = TimeSpan.FromMinutes(5);
@@ -32,6 +33,8 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>
     public ConcurrentBag<(string Pod, string Why)> UnreachablePods { get; } = [];
+
+    public LaggingReplicas Lagging { get; } = new(environment, client);
 
     public static async Task<RolloutPods> OpenAsync(
         ProviderEnvironment environment, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
@@ -153,6 +156,31 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
             waiting,
             set => client.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
         return waiting.Count == 0;
+    }
+
+    /// <summary>Like <see cref="AwaitSetsAsync"/>, but doesn't wait for <see cref="LaggingReplicas"/>.</summary>
+    /// <exception cref="ReadinessException">Another pod doesn't become ready.</exception>
+    public async Task AwaitSetsExceptLaggingAsync(
+        IReadOnlyList<string> names, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
+    {
+        using var abandon = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        Task waiting = AwaitSetsAsync(names, timeout, report, abandon.Token);
+        var wait = new Wait("pods to be ready", TimeSpan.MaxValue, s_lagPollInterval, environment.Time);
+        try
+        {
+            while (!await Lagging.AreOnlyObstacleAsync(await ObserveAsync(cancellationToken), names, cancellationToken))
+            {
+                if (await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
+                    continue;
+                await waiting;
+                return;
+            }
+        }
+        finally
+        {
+            await abandon.CancelAsync();
+            await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     private async Task<RolloutPod> WithRoleAsync(RolloutPod known, V1Pod pod, CancellationToken cancellationToken)

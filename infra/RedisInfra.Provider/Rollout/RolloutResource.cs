@@ -122,11 +122,12 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         if (crashed.Any())
             await pods.TryDeleteAsync(crashed, cancellationToken);
 
-        var names = changed.Except(absent.Select(pod => pod.StatefulSet ?? ""));
+        var names = changed.Except(absent.Select(pod => pod.StatefulSet ?? "")).ToList();
         var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
         try
         {
-            await pods.AwaitSetsAsync(names, timeout, text => log.Progress(change.Urn, text), cancellationToken);
+            await pods.AwaitSetsExceptLaggingAsync(
+                names, timeout, text => log.Progress(change.Urn, text), cancellationToken);
         }
         catch (ReadinessException failure)
         {

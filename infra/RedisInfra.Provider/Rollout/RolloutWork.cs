@@ -41,8 +41,8 @@ internal sealed class RolloutWork(
     private ImmutableArray<RolloutPod> _left = [];
 
     /// <summary>
-    /// The pods that were broken at the beginning, so that the change may repair them. A pod that fails later stops the
-    /// restart, because the change may be the cause.
+    /// The pods that were broken at the beginning, and the replicas that have fallen behind since, so that the change
+    /// may repair them. A pod that fails later stops the restart, because the change may be the cause.
     /// </summary>
     private IReadOnlyList<string> _broken = [];
 
@@ -64,6 +64,7 @@ internal sealed class RolloutWork(
         while (await pods.ObserveAsync(cancellationToken) is { Outdated: [_, ..] left } observed)
         {
             _left = left;
+            _broken = [.. _broken.Union(await pods.Lagging.FindOutdatedAsync(observed, cancellationToken))];
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
             var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(left, _kept), limit);

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
@@ -70,6 +72,46 @@ public sealed partial class RolloutTests
         await UpdateAsync();
 
         Assert.Equal(["cache-1-0"], _restarted);
+    }
+
+    [Fact]
+    public async Task Update_ReplicaFallsBehindMeanwhile_RestartsItWithoutWaitingForIt()
+    {
+        _cluster.Deleted += pod =>
+        {
+            if (pod.Name == "cache-0-0")
+                FallBehind("cache-1-1");
+        };
+        _cluster.WhyNotReady = value => PodDiagnosis.IsReady(value.As<V1Pod>())
+            ? null : new ReadinessException("it is far behind", [], isTimeout: true, value);
+
+        await UpdateAsync();
+
+        Assert.Equal(["cache-0-0", "cache-1-1", "cache-0-1", "cache-1-0"], _restarted);
+    }
+
+    /// <summary>The next step may repair the replica, for example by moving slots to new shards.</summary>
+    [Fact]
+    public async Task Update_ChangedStatefulSetHasAReplicaThatIsFarBehind_DoesNotWaitForIt()
+    {
+        PutSet("cache-0", "old");
+        PutSet("cache-1", "old");
+        _cluster.Objects["StatefulSet prod/cache-1"]["status"]!["readyReplicas"] = 1;
+        _cluster.WhyNotReady = value => new ReadinessException("it is far behind", [], isTimeout: true, value);
+        FallBehind("cache-1-1");
+
+        await UpdateAsync();
+
+        Assert.Empty(_restarted);
+    }
+
+    private void FallBehind(string replica)
+    {
+        _cluster.Pod(replica)["status"]!["conditions"]![0]!["status"] = "False";
+        _cluster.Agent = (pod, _) => FakeKubernetes.Reporting(Answer(pod)) with
+        {
+            Status = new(pod != replica, "") { IsFarBehind = pod == replica },
+        };
     }
 
     private void Crash(string pod)
