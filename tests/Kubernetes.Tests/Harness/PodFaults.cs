@@ -20,6 +20,23 @@ internal sealed class PodFaults : IAsyncDisposable
     /// <summary>Its network has no link, as when a cable is pulled: the node's end of it is down.</summary>
     public static async Task<PodFaults> CutLinkAsync(string uid)
     {
+        var (node, link) = await FindLinkAsync(uid);
+        await SetLinkAsync(node, link, "down");
+        return new PodFaults(() => SetLinkAsync(node, link, "up"));
+    }
+
+    /// <summary>All that is sent to the pod waits in one queue, as on a congested link.</summary>
+    public static async Task<PodFaults> SlowLinkAsync(string uid, int kilobytesPerSecond)
+    {
+        var (node, link) = await FindLinkAsync(uid);
+        string[] limit = ["tbf", "rate", $"{kilobytesPerSecond}kbps", "burst", "16k", "latency", "200ms"];
+        await RunAsync("nsenter", [node, "tc", "qdisc", "add", "dev", link, "root", .. limit]);
+        return new PodFaults(() => RunAsync("nsenter", node, "tc", "qdisc", "delete", "dev", link, "root"));
+    }
+
+    /// <summary>The argument of nsenter for the pod's node, and the node's end of the pod's link.</summary>
+    private static async Task<(string Node, string Link)> FindLinkAsync(string uid)
+    {
         var process = FindProcess(uid).ToString(CultureInfo.InvariantCulture);
         var own = await RunAsync("nsenter", "-t", process, "-n", "ip", "-o", "link", "show", "eth0");
         var number = own.Split("@if")[1].Split(':')[0];
@@ -27,8 +44,7 @@ internal sealed class PodFaults : IAsyncDisposable
         var links = await RunAsync("nsenter", node, "ip", "-o", "link");
         var link = links.Split('\n').Select(line => line.Split(": "))
             .First(words => words[0] == number)[1].Split('@')[0];
-        await SetLinkAsync(node, link, "down");
-        return new PodFaults(() => SetLinkAsync(node, link, "up"));
+        return (node, link);
     }
 
     /// <summary>The pod can't reach these ports of any other pod. Connections to the pod still work.</summary>

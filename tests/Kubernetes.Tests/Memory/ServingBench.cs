@@ -100,7 +100,7 @@ public sealed class ServingBench : ProjectFixture
         }
     }
 
-    private static string Lines(string topology, string engine, string memory)
+    internal static string Lines(string topology, string engine, string memory)
     {
         var replicas = topology == "sentinel" ? "replicas" : "replicasPerShard";
         var servers = $"{replicas}: 1, {Cache}, {memory}";
