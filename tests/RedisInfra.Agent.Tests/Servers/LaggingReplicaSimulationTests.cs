@@ -140,6 +140,9 @@ public sealed class LaggingReplicaSimulationTests
             var writes = CountWrites();
             while (CountWrites() == writes)
                 World.Pass(50);
+
+            // The duration counts from the deletion, however late that write was.
+            Congest(duration);
             Master.Delete();
             World.Pass(HeldAfter);
         }
