@@ -88,11 +88,23 @@ internal sealed partial class FakeKubernetes
         foreach (var surplus in existing.ExceptBy(names, pod => pod.Name()))
             Objects.Remove(KeyOf(surplus));
 
-        var template = JsonSerializer.SerializeToUtf8Bytes(workload["spec"]!["template"]);
+        var template = JsonSerializer.SerializeToUtf8Bytes(Sorted(workload["spec"]!["template"]));
         var updateRevision = Convert.ToHexStringLower(SHA256.HashData(template))[..10];
         var observedGeneration = workload["metadata"]!["generation"];
         workload["status"] = ToJson(new { observedGeneration, updateRevision, replicas, readyReplicas = replicas });
         return [.. names.Except(existing.Select(pod => pod.Name())).Select(name => RunPod(workload, name))];
+    }
+
+    /// <summary>Stores the ControllerRevision of a StatefulSet whose pods run, unless it exists.</summary>
+    public void AddRevisionOf(JsonObject set)
+    {
+        var name = $"{set["status"]!["updateRevision"]}";
+        if (Find("ControllerRevision", name) is not null)
+            return;
+        var template = set["spec"]!["template"]!;
+        var data = new { spec = new { template } };
+        var revision = Create("ControllerRevision", name, new { data }, template["metadata"]!["labels"]);
+        revision["metadata"]!["annotations"] = set["metadata"]!["annotations"]?.DeepClone();
     }
 
     /// <summary>The pods that were arranged for a workload, even if that workload is gone.</summary>
@@ -171,6 +183,15 @@ internal sealed partial class FakeKubernetes
             .Select(container => new { name = container["name"], ready = true, state = new { running = new { } } });
         return ToJson(new { phase = "Running", conditions, containerStatuses });
     }
+
+    /// <summary>A copy whose keys are in order, so that equal values are written alike.</summary>
+    private static JsonNode? Sorted(JsonNode? value) => value switch
+    {
+        JsonObject map => new JsonObject(map.OrderBy(entry => entry.Key, StringComparer.Ordinal)
+            .Select(entry => KeyValuePair.Create(entry.Key, Sorted(entry.Value)))),
+        JsonArray list => new JsonArray([.. list.Select(Sorted)]),
+        _ => value?.DeepClone(),
+    };
 
     private static JsonArray OwnedBy(string kind, string name) => new(ToJson(new { kind, name, controller = true }));
 

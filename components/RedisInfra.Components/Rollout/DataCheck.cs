@@ -24,6 +24,10 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
     [Output("checkedPods")]
     public Output<ImmutableArray<string>> CheckedPods { get; private set; } = null!;
 
+    /// <summary>The id of the change, from which consent codes are derived; "" while it isn't known.</summary>
+    [Output("changeId")]
+    public Output<string> ChangeId { get; private set; } = null!;
+
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
     /// <param name="settings">

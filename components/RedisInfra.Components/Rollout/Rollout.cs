@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Kubernetes.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Rollout;
 
@@ -38,6 +39,8 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             AllowsLoss = check.AllowsLoss,
             // Mocks of users' tests return no outputs.
             CheckedPods = check.CheckedPods.Apply(uids => uids.IsDefault ? ImmutableArray<string>.Empty : uids),
+            ChangeId = check.ChangeId,
+            Generations = GenerationsOf(sets, declared.Cast<StatefulSet>()),
         };
         return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
     }
@@ -56,6 +59,14 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             AllowsLoss = false,
         };
         _ = new Rollout(scope.ChildName("proxy-rollout"), args, scope.ChildAfterAll());
+    }
+
+    private static InputMap<int> GenerationsOf(IEnumerable<ServerSet> sets, IEnumerable<StatefulSet> declared)
+    {
+        var generations = new InputMap<int>();
+        foreach (var (set, resource) in sets.Zip(declared))
+            generations.Add(set.Name, Output.Unsecret(resource.Metadata.Apply(metadata => metadata?.Generation ?? 0)));
+        return generations;
     }
 
     private static bool MayMovePods(ComponentScope scope) =>
@@ -80,5 +91,16 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         /// <inheritdoc cref="DataCheck.CheckedPods"/>
         [Input("checkedPods")]
         public InputList<string>? CheckedPods { get; init; }
+
+        /// <inheritdoc cref="DataCheck.ChangeId"/>
+        [Input("changeId")]
+        public Input<string>? ChangeId { get; init; }
+
+        /// <summary>
+        /// The generation with which Pulumi has left each StatefulSet, by its name. It tells the result of a transform
+        /// from an edit by hand.
+        /// </summary>
+        [Input("generations")]
+        public InputMap<int>? Generations { get; init; }
     }
 }

@@ -30,6 +30,13 @@ internal sealed record ObjectReview(
     /// </summary>
     public IReadOnlyList<string> NeedPreflight { get; init; } = [];
 
+    /// <summary>The declared StatefulSets and Deployments that exist.</summary>
+    public IReadOnlyList<LiveWorkload> Workloads { get; private init; } = [];
+
+    /// <summary>Where each observed deployment runs, by the name of its component.</summary>
+    public IReadOnlyDictionary<string, KubernetesSettings> Clusters { get; private init; } =
+        new Dictionary<string, KubernetesSettings>();
+
     /// <summary>The declared objects of which kubectl owns fields.</summary>
     private IReadOnlyList<(string Deployment, ObservedObject Found)> Edited { get; init; } = [];
 
@@ -53,9 +60,8 @@ internal sealed record ObjectReview(
 
         return new() { Effects = effects, Refusals = refusals };
 
-        static bool Rewrites(PlannedStep step, ObservedObject found) => step.Op is "update" or "replace"
-            && step.Type.Split(':')[^1] == found.Kind
-            && PlannedStep.Text(step.NewInputs, "metadata", "name") == found.Name;
+        static bool Rewrites(PlannedStep step, ObservedObject found) =>
+            step.Op is "update" or "replace" && step.Declares(found);
     }
 
     /// <summary>Observes all deployments at the same time.</summary>
@@ -70,6 +76,8 @@ internal sealed record ObjectReview(
         {
             NeedPreflight = [.. reviews.SelectMany(review => review.NeedPreflight)],
             Edited = [.. reviews.SelectMany(review => review.Edited)],
+            Workloads = [.. reviews.SelectMany(review => review.Workloads)],
+            Clusters = reviews.SelectMany(review => review.Clusters).DistinctBy(entry => entry.Key).ToDictionary(),
         };
     }
 
@@ -85,8 +93,10 @@ internal sealed record ObjectReview(
         var changes = findings.Where(
             finding => finding.Message.Is(HealthErrors.ObjectChanged) || finding.Message.Is(HealthErrors.FieldsAdded));
         var mayLoseWrites = findings.Any(finding => finding.Action == UpAction.RevertWithConsent);
-        var edited = declaration.Objects.Select(declared => observation.Find(declared.Kind, declared.Name))
-            .OfType<ObservedObject>().Where(found => !found.KubectlFields.IsEmpty);
+        var existing = declaration.Objects.Select(declared => observation.Find(declared.Kind, declared.Name))
+            .OfType<ObservedObject>().ToList();
+        var edited = existing.Where(found => !found.KubectlFields.IsEmpty);
+        var workloads = existing.Where(found => found.Kind is Kinds.StatefulSet or Kinds.Deployment);
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return new(
             [.. refusals.Select(finding => finding.ToDiagnostic())], [.. refreshable.Intersect(toRevert)],
@@ -94,7 +104,15 @@ internal sealed record ObjectReview(
         {
             NeedPreflight = mayLoseWrites || !isComplete ? [deployment] : [],
             Edited = [.. edited.Select(found => (deployment, found))],
+            Workloads = observation.Knows(Kinds.Pod) ? [.. workloads.Select(WithPods)] : [],
         };
+
+        LiveWorkload WithPods(ObservedObject found) =>
+            new(deployment, found, [.. observation.Pods.Where(pod => pod.Workload == found.Name)])
+            {
+                IsEdited = findings.Any(
+                    finding => finding.Message.Is(HealthErrors.ObjectChanged) && finding.Subjects.Contains($"{found}")),
+            };
     }
 
     private static async Task<ObjectReview> ObserveOneAsync(
@@ -106,7 +124,10 @@ internal sealed record ObjectReview(
         try
         {
             var observation = await location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
-            return From(deployment.ResourceName, declaration, observation);
+            return From(deployment.ResourceName, declaration, observation) with
+            {
+                Clusters = new Dictionary<string, KubernetesSettings> { [deployment.ResourceName] = location.Settings },
+            };
         }
         catch (Exception failure)
             when (failure is DiagnosticException || MissingAnswers.GaveNoAnswer(failure, cancellationToken))

@@ -5,6 +5,7 @@ using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Previews;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Errors;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
@@ -257,10 +258,12 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         var summary = new PreviewSummary(JsonNode.Parse(preview.Output)!);
         var target = await cluster.DescribeAsync(summary.Document, cancellationToken);
-        var known = objects.ReportFor(summary.Document) with { Target = target };
+        var document = summary.Document with { Workloads = objects.Workloads };
+        var losses = new RestartLosses(ProviderEnvironment.System(CancellationToken.None), objects.Clusters);
+        var known = await losses.AddToAsync(objects.ReportFor(document), document, cancellationToken);
         if (!preview.Succeeded && !summary.Document.Messages.Any(message => message.IsError))
             known = known with { Refusals = ["error: the preview has failed"] };
-        var report = Review.Review(summary.Document, known);
+        var report = Review.Review(document, known with { Target = target });
         var text = report.ToText(console.Profile.Width);
         if (!report.IsRefused)
             return (summary, text);

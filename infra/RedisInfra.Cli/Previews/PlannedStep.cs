@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
@@ -9,6 +10,9 @@ internal sealed record PlannedStep(JsonNode Json)
     public const string OwnTypePrefix = "redisinfra:index:";
     public const string StackType = "pulumi:pulumi:Stack";
 
+    /// <summary>What a preview has in place of a value that isn't known yet.</summary>
+    public const string Computed = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
+
     /// <summary>"create", "update", "delete", "same", "replace", …</summary>
     public string Op { get; } = (string?)Json["op"] ?? "";
 
@@ -16,6 +20,9 @@ internal sealed record PlannedStep(JsonNode Json)
 
     /// <summary>The type without its parents: "kubernetes:apps/v1:StatefulSet".</summary>
     public string Type => TypeIn(Urn);
+
+    /// <summary>The last part of the type: "StatefulSet".</summary>
+    public string Kind => Type.Split(':')[^1];
 
     public string Name => NameIn(Urn);
 
@@ -64,6 +71,10 @@ internal sealed record PlannedStep(JsonNode Json)
 
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
     public Durability? OldDurability => DurabilityIn(OldInputs);
+
+    /// <summary>Whether the step's new inputs are the manifest of this object.</summary>
+    public bool Declares(ObservedObject found) =>
+        Kind == found.Kind && Text(NewInputs, "metadata", "name") == found.Name;
 
     public static string TypeIn(string urn) => TypesIn(urn)[^1];
 

@@ -7,6 +7,9 @@ namespace RedisInfra.Cli.Previews;
 /// <param name="Messages">The messages of the program and the providers.</param>
 internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOnlyList<PreviewMessage> Messages)
 {
+    /// <summary>The workloads that were observed before the preview.</summary>
+    public IReadOnlyList<LiveWorkload> Workloads { get; init; } = [];
+
     public static PreviewDocument Read(JsonNode json)
     {
         var steps = Items(json["steps"]).Select(step => new PlannedStep(step)).Where(step => step.Op != "refresh")

@@ -9,7 +9,7 @@ internal static class PreviewLocations
     private const string Preflight = $"{PlannedStep.OwnTypePrefix}Preflight";
 
     /// <summary>What Pulumi prints in place of a secret, and of a value that only the update computes.</summary>
-    private const string Secret = "[secret]", Computed = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
+    private const string Secret = "[secret]", Computed = PlannedStep.Computed;
 
     /// <param name="secretKubeconfig">The kubeconfig that the preview hides; null if it isn't known.</param>
     public static IEnumerable<PodLocation> In(PreviewDocument preview, string? secretKubeconfig) => preview.Steps

@@ -35,7 +35,9 @@ internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSe
         var set = StuckPods.SetOf(pod) is { } name
             ? await client.GetAsync<V1StatefulSet>(settings.Namespace, name, cancellationToken)
             : null;
-        if (set is not null && StuckPods.IsOutdated(pod, set))
+        var revisions = new PodRevisions();
+        await revisions.ReadAsync(client, [pod], set is null ? [] : [set], cancellationToken);
+        if (set is not null && RestartRule.IsOutdated(pod, set, revisions))
         {
             return HealthErrors.UpdateUnfinished.At(
                 observed.Name,

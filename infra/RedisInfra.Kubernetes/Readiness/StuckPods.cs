@@ -9,10 +9,15 @@ public static class StuckPods
     public static string? SetOf(V1Pod pod) =>
         pod.OwnerReferences()?.FirstOrDefault(owner => owner.Kind == "StatefulSet")?.Name;
 
-    /// <summary>Whether the pod has another template than its StatefulSet, and isn't being replaced yet.</summary>
-    public static bool IsOutdated(V1Pod pod, V1StatefulSet set) =>
+    /// <summary>Whether the pod has another revision than its StatefulSet, and isn't being replaced yet.</summary>
+    public static bool HasOtherRevision(V1Pod pod, V1StatefulSet set) =>
         ReadinessRules.IsObserved(set) && !pod.IsTerminating() && !HasUpdateRevision(pod, set);
 
-    internal static bool HasUpdateRevision(V1Pod pod, V1StatefulSet set) =>
-        (pod.GetLabel("controller-revision-hash") ?? "") == (set.Status?.UpdateRevision ?? "");
+    /// <summary>The name of the ControllerRevision from which the pod was created; "" for none.</summary>
+    public static string RevisionOf(V1Pod pod) => pod.GetLabel("controller-revision-hash") ?? "";
+
+    /// <summary>The name of the ControllerRevision of the StatefulSet's next pods; "" for none.</summary>
+    public static string RevisionOf(V1StatefulSet set) => set.Status?.UpdateRevision ?? "";
+
+    internal static bool HasUpdateRevision(V1Pod pod, V1StatefulSet set) => RevisionOf(pod) == RevisionOf(set);
 }

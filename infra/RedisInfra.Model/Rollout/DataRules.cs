@@ -32,7 +32,7 @@ public static class DataRules
             select server with { Restarts = true }).ToList();
         Risk?[] risks =
         [
-            CheckEmptyRestart(subject, declared, emptied),
+            CheckEmptyRestart(subject, declared, restarting.Where(server => !server.MayStay)),
             MemoryRules.Check(subject, declared, resized, servers),
             MemoryRules.CheckUnmeasured(subject, declared, resized),
             CheckFormat(subject, declared, loading),
@@ -139,9 +139,11 @@ public static class DataRules
             : !(declared.IsOnVolume && isSaved);
     }
 
-    private static Risk? CheckEmptyRestart(string subject, DeclaredServers declared, IEnumerable<RunningServer> emptied)
+    /// <summary>The risk that servers are empty after their restart; null if all keep their keys.</summary>
+    public static Risk? CheckEmptyRestart(
+        string subject, DeclaredServers declared, IEnumerable<RunningServer> restarting)
     {
-        var losing = emptied.Where(server => MayHaveData(server.Pod)).ToList();
+        var losing = restarting.Where(server => StartsEmpty(declared, server) && MayHaveData(server.Pod)).ToList();
         var pods = losing.ConvertAll(server => server.Pod);
         if (pods.Count == 0)
             return null;

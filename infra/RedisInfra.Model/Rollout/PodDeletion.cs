@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
@@ -95,13 +96,20 @@ public static class PodDeletion
     }
 
     /// <summary>
-    /// The refusal to delete a pod whose server was empty when the change was checked, or whose template was changed
-    /// by a transformation, which the check doesn't see.
+    /// The refusal to delete a pod whose loss the data check hasn't foreseen: its server was still empty, or a
+    /// transform or kubectl has caused the restart.
     /// </summary>
-    public static Diagnostic ConsentRefusal(PodData pod) => RolloutErrors.LastCopy.At(
-        pod.Name, NotDeleted,
-        cause: "Neither a volume nor a replica would keep its keys, and the data check hasn't foreseen that loss.",
-        remedy: "Run up again: it says which keys would be lost, and asks for your consent.");
+    /// <param name="pod">The pod.</param>
+    /// <param name="change">The id of the change that the data check has seen.</param>
+    public static Diagnostic ConsentRefusal(PodData pod, string change)
+    {
+        var finding = DataErrors.RestartLosesKeys.At(
+            pod.Name, NotDeleted,
+            cause: "Its pod template has changed, and neither a volume nor a replica would keep its keys.",
+            remedy: "Roll back the change. If the update has removed what kubectl had added, declare that instead.");
+        var risk = new Risk(RiskKind.Loss, finding) { Loss = "the keys of the pods that restart" };
+        return UndeclaredRestart.ConsentAfter(new Consent(Allowed: "", change)).Refusal(risk)!;
+    }
 
     /// <summary>The refusal for a pod whose PodDisruptionBudget doesn't allow its eviction.</summary>
     public static Diagnostic BudgetRefusal(PodData pod) => RolloutErrors.LastCopy.At(

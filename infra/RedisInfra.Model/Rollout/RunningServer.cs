@@ -17,6 +17,9 @@ public sealed record RunningServer(PodData Pod, Durability Durability, long Limi
     /// other servers.
     /// </summary>
     public bool Restarts { get; init; } = true;
+
+    /// <summary>Whether that restart may turn out to be needless, so that nobody has to consent to it yet.</summary>
+    public bool MayStay { get; init; }
 }
 
 /// <summary>A Redis server that has loaded its files and has said what it holds.</summary>

@@ -15,6 +15,7 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -129,12 +130,18 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
             Kinds.Node, name: null, async deadline => pending = await client.Outages.FindPendingAsync(own, deadline),
             cancellationToken);
         var awaited = pending.ToDictionary(pod => pod.Name, pod => pod.Node);
+        var revisions = new PodRevisions();
+        await RequestAsync(
+            PodRevisions.Kind, name: null, deadline => revisions.ReadAsync(client, own, All<V1StatefulSet>(), deadline),
+            cancellationToken);
         return [.. Pods.Select(Observe)];
 
         ObservedPod Observe(V1Pod pod) => ObservedModels.FromPod(pod) with
         {
             AwaitedNode = awaited.GetValueOrDefault(pod.Name()),
-            IsOutdated = Find<V1StatefulSet>(StuckPods.SetOf(pod) ?? "") is { } set && StuckPods.IsOutdated(pod, set),
+            IsOutdated = Find<V1StatefulSet>(StuckPods.SetOf(pod) ?? "") is { } set
+                && RestartRule.IsOutdated(pod, set, revisions),
+            Template = revisions.TemplateOf(pod),
         };
     }
 

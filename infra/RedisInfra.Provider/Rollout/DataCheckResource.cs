@@ -27,6 +27,10 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// <summary>The name of the input in which the check stores the pods that this change restarts.</summary>
     private const string RestartsName = "restarts";
 
+    /// <summary>A risk that the user has allowed, as the text of an effect.</summary>
+    public static string Describe(Risk risk) =>
+        $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})";
+
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
@@ -70,31 +74,43 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "the data", why),
             cancellationToken);
-        var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
-        var hasUnusedConsent = restart is not null
-            && old is { Consent: { } oldConsent }
-            && oldConsent.AllowsOnce(DataErrors.RestartLosesKeys)
-            && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastRestarts.Contains(pod.Uid()));
-        if (hasUnusedConsent || restarts.Except(lastRestarts).Any())
+        if (restart is not null)
         {
+            var (consent, restarts) = ConsentTo(restart, old?.Consent, lastRestarts);
             bag = bag.SetItem(RestartsName, PropertyValues.Texts(restarts));
-            if (declared.Consent is { } consent && consent.Change == old?.Consent?.Change)
-            {
-                // Other pods restart although the same template is declared, so a transformation or kubectl has changed
-                // it. A code that is left over from the last change must not allow that.
-                var change = Consent.Next(consent.Change, ["undeclared"]);
-                bag = bag.SetItem(ChangeName, new PropertyValue(change));
-                restart = restart! with { Inputs = declared with { Consent = consent with { Change = change } } };
-            }
+            if (consent is not null)
+                bag = bag.SetItem(ChangeName, new PropertyValue(consent.Change));
+            await ReportAsync(urn, restart with { Inputs = declared with { Consent = consent } }, failures);
         }
 
-        if (restart is not null)
-            await ReportAsync(urn, restart, failures);
         var hasLostEverything = old is not null && restart is { HasNoPods: true } && !mayHaveVolumes;
         if (hasLostEverything && declared.Phase != StopPhase.Stopped)
             await log.WarnAsync(urn, EffectKind.Data, $"{declared.Subject} has no pods and no PVCs, and starts empty");
         var mayRestartPods = restart is not { Pods.Count: 0 };
         return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
+    }
+
+    /// <summary>The consent that applies to this update, and the UIDs of the pods that it covers.</summary>
+    private static (Consent? Consent, string[] Pods) ConsentTo(Restart restart, Consent? last, string[] lastPods)
+    {
+        var (consent, pods) = (restart.Inputs.Consent, lastPods);
+        var restarting = UidsOf(restart.Pods.Except(restart.Undecided));
+        var hasUnusedConsent = last is not null && last.AllowsOnce(DataErrors.RestartLosesKeys)
+            && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastPods.Contains(pod.Uid()));
+        if (hasUnusedConsent || restarting.Except(lastPods).Any())
+        {
+            pods = restarting;
+            if (consent is not null && consent.Change == last?.Change)
+                consent = UndeclaredRestart.ConsentAfter(consent);
+        }
+
+        // The command or the Rollout has named this code, for a restart that can't be seen from here.
+        var offered = consent is null ? null : UndeclaredRestart.ConsentAfter(consent);
+        return offered is not null && offered.AllowsOnce(DataErrors.RestartLosesKeys)
+            ? (offered, UidsOf([.. restart.Pods, .. restart.OtherPods]))
+            : (consent, pods);
+
+        static string[] UidsOf(IEnumerable<V1Pod> pods) => [.. pods.Select(pod => pod.Uid() ?? "").Order()];
     }
 
     /// <summary>
@@ -108,7 +124,11 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var restarts = bag.Read<string[]>(RestartsName) ?? [];
         var pods = isAlwaysAllowed ? [.. restarts, Consent.Always] : restarts;
         var allowsEmptyRestart = consent?.AllowsLoss(DataErrors.RestartLosesKeys) ?? false;
-        return [("allowsLoss", new(allowsEmptyRestart)), ("checkedPods", PropertyValues.Texts(pods))];
+        return
+        [
+            ("allowsLoss", new(allowsEmptyRestart)), ("checkedPods", PropertyValues.Texts(pods)),
+            ("changeId", new(consent?.Change ?? "")),
+        ];
     }
 
     /// <summary>
@@ -233,9 +253,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
                 continue;
             }
 
-            await log.WarnAsync(
-                urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
-                $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})");
+            var kind = risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown;
+            await log.WarnAsync(urn, kind, Describe(risk));
         }
 
         if (restart.Reverted.Count > 0)

@@ -72,6 +72,13 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
+    /// <summary>A copy in the shape that a workload has in <c>spec.template</c>.</summary>
+    public JsonObject ToTemplate() => new()
+    {
+        ["metadata"] = new JsonObject { ["labels"] = Labels.DeepClone(), ["annotations"] = Annotations.DeepClone() },
+        ["spec"] = Spec.DeepClone(),
+    };
+
     /// <summary>Null if the template has no such volume, for example because a PVC template provides it.</summary>
     public JsonObject? VolumeNamed(string name) =>
         Items(Spec["volumes"]).FirstOrDefault(volume => NameOf(volume) == name);

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
-using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
@@ -102,7 +101,7 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
             var members = set.PodNames().Select(name => existing[name]).ToImmutableArray();
             groups.Add(members);
             // A move must not give a pod another template, because the DataCheck hasn't checked that restart.
-            outdated.AddRange(members.Where(pod => StuckPods.IsOutdated(pod, set)).Select(pod => pod.Name()));
+            outdated.AddRange(members.Where(pod => rollout.IsOutdated(pod, set)).Select(pod => pod.Name()));
         }
 
         return new MovablePods(nodes, [.. groups], AreShards: inputs.Spec.Moves == MovedPods.Shards)

@@ -25,6 +25,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
     /// <summary>Whether the data check has judged the restart of the pod with this UID.</summary>
     public Func<string, bool> IsChecked { get; init; } = _ => false;
 
+    /// <summary>The id of the change that the data check has seen, for the consent code in a refusal.</summary>
+    public string Change { get; init; } = "";
+
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
     /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, V1StatefulSet set, CancellationToken cancellationToken)
@@ -41,7 +44,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
 
         var data = review.Data;
         var lacksConsent = PodDeletion.IsAllowed(DurabilityOf(set), data with { IsLossAllowed = true }, []);
-        return lacksConsent ? PodDeletion.ConsentRefusal(data) : PodDeletion.Refusal(data);
+        return lacksConsent ? PodDeletion.ConsentRefusal(data, Change) : PodDeletion.Refusal(data);
     }
 
     /// <summary>Finds out whether the data of a server outlives its pod. Nothing is changed.</summary>

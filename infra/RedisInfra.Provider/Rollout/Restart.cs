@@ -21,6 +21,12 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>The names of the pods that restart because a change by hand to their template is reverted.</summary>
     public IReadOnlyList<string> Reverted { get; init; } = [];
 
+    /// <summary>
+    /// Those of <see cref="Pods"/> that may stay after all. The Rollout sees their final template, so only the Rollout
+    /// asks for consent to lose their keys.
+    /// </summary>
+    public IReadOnlyList<V1Pod> Undecided { get; init; } = [];
+
     /// <summary>The pods of the servers that don't restart.</summary>
     public IReadOnlyList<V1Pod> OtherPods { get; init; } = [];
 

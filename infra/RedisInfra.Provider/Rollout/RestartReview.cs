@@ -56,7 +56,11 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     public async Task<Restart> ObserveDataAsync(
         ServerObjects objects, DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var restarting = objects.Pods.Where(pod => Restarts(pod, objects.WorkloadOf(pod))).ToList();
+        var forecast = inputs.Digests is null
+            ? null
+            : new RestartForecast(inputs.Digests, inputs.Pod, old?.Pod, objects.Revisions);
+        var byForecast = objects.Pods.ToLookup(pod => ForecastOf(pod, objects.WorkloadOf(pod), forecast));
+        var restarting = objects.Pods.Except(byForecast[Forecast.Stays]).ToList();
         var withoutRestart = new Restart(inputs, old, []) { OtherPods = objects.Pods };
         if (restarting.Count == 0 && !withoutRestart.LowersMaxMemory)
             return withoutRestart;
@@ -64,6 +68,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         var last = (old ?? inputs).Pod;
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, objects.WorkloadOf(pod)))
             .ToList();
+        var undecided = byForecast[Forecast.Undecided].Except(moving).ToList();
         var servers = await Concurrently.SelectAsync(objects.Pods, QueryAsync);
         var now = environment.Time.GetUtcNow() + client.ClockOffset;
         var mayBeRepair = restarting.Any(pod => PodDiagnosis.IsCrashing(pod, now));
@@ -83,17 +88,19 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         return new(inputs, old, restarting)
         {
             OtherPods = [.. objects.Pods.Except(restarting)],
+            Undecided = undecided,
             Servers = servers,
             Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
         };
 
-        bool IsReverted(V1Pod pod) => moving.Contains(pod) || RestartsOnRevert(pod, objects.WorkloadOf(pod)) is true;
+        bool IsReverted(V1Pod pod) => moving.Contains(pod)
+            || (objects.WorkloadOf(pod) is { } workload && forecast?.RestartsOnRevert(pod, workload) is true);
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
-            var durability = DurabilityAnnotation.Parse(Annotation(objects.WorkloadOf(pod), DurabilityAnnotation.Key));
+            var durability = objects.DurabilityOf(pod);
             var expectsVolume = inputs.Servers.IsOnVolume && (durability is null or Durability.Volume);
             var leavesFilesBehind = data.IsEphemeral ? expectsVolume : moving.Contains(pod);
             if (leavesFilesBehind)
@@ -102,6 +109,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
             {
                 Restarts = restarting.Contains(pod),
+                MayStay = undecided.Contains(pod),
                 Folder = PodResources.EphemeralLimit(pod.Spec),
             };
         }
@@ -187,26 +195,14 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         $"{inputs.Digests?.Keys.Min(StringComparer.Ordinal) ?? inputs.Kubernetes.Deployment}-{purpose}";
 
     /// <summary>Pods of workloads that aren't declared any more are removed, and don't restart.</summary>
-    private bool Restarts(V1Pod pod, JsonObject? workload)
+    private static Forecast ForecastOf(V1Pod pod, JsonObject? workload, RestartForecast? forecast)
     {
-        if (inputs.Digests is not { } digests)
-            return true;
-
-        var declaredDigests = digests.Where(entry => pod.IsNamedAfter(entry.Key)).Select(entry => entry.Value).ToList();
-        if (declaredDigests.Count == 0)
-            return false;
-        if (workload is null)
-            return true;
-
-        var applied = Annotation(workload, TemplateAnnotation.Key);
-        var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
-        return RestartsOnRevert(pod, workload)
-            ?? declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
+        if (forecast is null)
+            return Forecast.Restarts;
+        if (!forecast.Digests.Keys.Any(pod.IsNamedAfter))
+            return Forecast.Stays;
+        return workload is null ? Forecast.Restarts : forecast.For(pod, workload);
     }
-
-    private bool? RestartsOnRevert(V1Pod pod, JsonObject? workload) => workload is null || inputs.Digests is null
-        ? null
-        : RestartRule.RestartsOnRevert(pod, inputs.Pod, inputs.Digests, workload);
 
     private static string? Annotation(JsonObject? workload, string key) => workload?.Metadata().Annotations.Find(key);
 }

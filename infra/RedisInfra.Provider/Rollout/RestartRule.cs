@@ -1,52 +1,81 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
-using RedisInfra.Kubernetes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Provider.Rollout;
 
-/// <summary>Predicts which pods an update restarts, both for the check of the data and for the restart order.</summary>
+/// <summary>
+/// Says whether a pod restarts: it does if its template differs from its workload's, whatever has caused that. Previews
+/// ask with the template that an update will leave, and the Rollout with the template that it finds. Pure.
+/// </summary>
 internal static class RestartRule
 {
-    /// <summary>
-    /// Compares with the cluster instead of the Pulumi state, because an interrupted update may have applied a template
-    /// that isn't in the state.
-    /// </summary>
-    /// <param name="pod">A pod that exists.</param>
-    /// <param name="declared">The digest of the declared pod template.</param>
-    /// <param name="applied">The digest in the annotation of the pod's workload; null if it has none.</param>
-    /// <param name="set">The pod's StatefulSet; null if its workload is of another kind.</param>
-    public static bool Restarts(V1Pod pod, string declared, string? applied, V1StatefulSet? set)
-    {
-        if (applied != declared)
-            return true;
+    /// <summary>The annotation that <c>kubectl rollout restart</c> adds, and that the next update removes.</summary>
+    private const string RestartedAt = "kubectl.kubernetes.io/restartedAt";
 
-        // An interrupted update has applied the template, but hasn't restarted every pod.
-        return set is not null && StuckPods.IsOutdated(pod, set);
+    /// <summary>The names of what differs, such as "image". The pod restarts unless there are none.</summary>
+    /// <param name="kind">The kind of the pod's workload.</param>
+    /// <param name="current">The template from which the pod was created.</param>
+    /// <param name="next">The template of the workload after the update.</param>
+    public static IReadOnlyList<string> Reasons(string kind, JsonNode? current, JsonNode? next) =>
+        [.. Differences(Significant(kind, current), Significant(kind, next), name: "template")];
+
+    /// <summary>Whether a pod has to restart for the template that its StatefulSet has now.</summary>
+    public static bool IsOutdated(V1Pod pod, V1StatefulSet set, PodRevisions revisions)
+    {
+        if (!StuckPods.HasOtherRevision(pod, set))
+            return false;
+
+        // Without its revision, nothing shows that the pod may stay.
+        var current = revisions.TemplateOf(pod);
+        var next = revisions.TemplateOf(set);
+        return current is null || next is null || Reasons(Kinds.StatefulSet, current, next).Count > 0;
     }
 
-    /// <summary>Whether a pod restarts when an edit by hand to the template of its workload is reverted.</summary>
-    /// <param name="pod">A pod that exists.</param>
-    /// <param name="declared">The declared pod template.</param>
-    /// <param name="digests">The digests of the declared templates, by the names of their workloads.</param>
-    /// <param name="workload">The pod's workload.</param>
-    /// <returns>Null if nothing is reverted: the template wasn't edited, or a new one is declared.</returns>
-    public static bool? RestartsOnRevert(
-        V1Pod pod, DeclaredPod declared, IReadOnlyDictionary<string, string> digests, JsonObject workload)
+    private static JsonNode? Significant(string kind, JsonNode? template)
     {
-        var applied = workload.Metadata().Annotations.Find(TemplateAnnotation.Key);
-        var isDeclaredAsBefore = digests.TryGetValue(workload.Name(), out var digest) && digest == applied;
-        if (!isDeclaredAsBefore || !TemplateEdits.IsEdited(declared, workload))
-            return null;
+        if (template is not JsonObject)
+            return template;
 
-        // With any other strategy, Kubernetes may replace the pod with an edited one at any moment.
-        var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
-        var hasOlderTemplate = set is { Spec.UpdateStrategy.Type: "OnDelete" } && StuckPods.IsOutdated(pod, set);
-        if (!hasOlderTemplate)
-            return true;
-
-        // The older template is either the declared one, or the result of an earlier edit.
-        return TemplateEdits.HasEditedValue(declared, workload, KubeModels.ToJson(pod));
+        var metadata = template["metadata"] as JsonObject ?? [];
+        var annotations = metadata["annotations"]?.DeepClone() ?? new JsonObject();
+        // Kubernetes itself restarts the pods of a Deployment, also for this annotation.
+        if (kind == Kinds.StatefulSet)
+            (annotations as JsonObject)?.Remove(RestartedAt);
+        return new JsonObject
+        {
+            ["labels"] = metadata["labels"]?.DeepClone() ?? new JsonObject(),
+            ["annotations"] = annotations,
+            ["finalizers"] = metadata["finalizers"]?.DeepClone(),
+            ["spec"] = template["spec"]?.DeepClone(),
+        };
     }
+
+    /// <summary>The names of the innermost properties that differ.</summary>
+    private static IEnumerable<string> Differences(JsonNode? current, JsonNode? next, string name)
+    {
+        if (JsonNode.DeepEquals(current, next))
+            return [];
+        if (IsSecretVolume(current, "config"))
+            return ["configuration"];
+        if (IsSecretVolume(current, PodLayout.Agent))
+            return ["a new agent"];
+
+        if (current is JsonObject currentMap && next is JsonObject nextMap)
+        {
+            var keys = currentMap.Select(entry => entry.Key).Union(nextMap.Select(entry => entry.Key));
+            // Neither "name" nor the key of a label tells the user what changes, so the outer property is named.
+            return keys.SelectMany(
+                key => Differences(currentMap[key], nextMap[key], key == "name" || name == "labels" ? name : key));
+        }
+
+        if (current is JsonArray currentList && next is JsonArray nextList && currentList.Count == nextList.Count)
+            return currentList.Zip(nextList).SelectMany(pair => Differences(pair.First, pair.Second, name));
+        return [name];
+    }
+
+    private static bool IsSecretVolume(JsonNode? node, string name) =>
+        node is JsonObject volume && volume["secret"] is not null && $"{volume["name"]}" == name;
 }

@@ -11,10 +11,11 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>The StatefulSets and pods that a Rollout's selector matches, and what follows from them.</summary>
 /// <param name="Now">The time of the observation, on the clock of the Kubernetes cluster.</param>
 internal sealed record RolloutObservation(
-    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods, DateTimeOffset Now)
+    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
+    PodRevisions Revisions, DateTimeOffset Now)
 {
     private readonly Dictionary<string, string> _digests = Inputs.Digests;
-    private readonly string[] _checkedPods = Inputs.CheckedPods;
+    private readonly Dictionary<string, long> _appliedGenerations = Inputs.AppliedGenerations;
     private readonly DeclaredPod? _template = DeclaredPod.From(Inputs.Bag);
 
     /// <summary>The declared StatefulSets that exist, in their order.</summary>
@@ -44,20 +45,22 @@ internal sealed record RolloutObservation(
         Sets.ToDictionary(set => set.Name(), set => $"{set.Uid()}/{set.Generation()}");
 
     /// <summary>
-    /// The pods that have another template than their StatefulSet, in the order of their workloads. A pod that hasn't
-    /// taken on an edit by hand is left out, unless the DataCheck has checked its restart: a field that a
-    /// transformation removes looks like such an edit.
+    /// The pods that have to restart, in the order of their workloads. An edit by hand that the update hasn't reverted
+    /// isn't spread to the pods.
     /// </summary>
-    public ImmutableArray<RolloutPod> Outdated => Find((pod, set) => StuckPods.IsOutdated(pod, set)
-        && (_checkedPods.Contains(pod.Uid()) || RestartsOnRevert(pod, set) is not false));
+    public ImmutableArray<RolloutPod> Outdated => Find((pod, set) => IsOutdated(pod, set) && !IsStillEdited(pod, set));
 
-    /// <summary>The pods that are outdated, or will be when an edit by hand is reverted.</summary>
-    public ImmutableArray<RolloutPod> Drifted =>
-        Find((pod, set) => RestartsOnRevert(pod, set) ?? StuckPods.IsOutdated(pod, set));
+    /// <summary>Whether pods have to restart, or will have to when an edit by hand is reverted.</summary>
+    public bool HasDrifted => Outdated.Length > 0
+        || Find((pod, set) => ForecastFor(pod).RestartsOnRevert(pod, KubeModels.ToJson(set)) is true).Length > 0;
 
-    /// <summary>The pods that are outdated once the declared templates are applied.</summary>
-    public ImmutableArray<RolloutPod> PredictedRestarts => Find((pod, set) => RestartsOnRevert(pod, set)
-        ?? RestartRule.Restarts(pod, _digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set));
+    /// <summary>The pods with this forecast, for a preview, in which the StatefulSets aren't updated yet.</summary>
+    /// <param name="last">The template of the last update; null if it isn't known.</param>
+    public ImmutableArray<RolloutPod> Foresee(Forecast forecast, DeclaredPod? last) =>
+        Find((pod, set) => (ForecastFor(pod) with { Last = last }).For(pod, KubeModels.ToJson(set)) == forecast);
+
+    /// <inheritdoc cref="RestartRule.IsOutdated"/>
+    public bool IsOutdated(V1Pod pod, V1StatefulSet set) => RestartRule.IsOutdated(pod, set, Revisions);
 
     /// <summary>
     /// The pods whose servers have crashed on their volumes, if a change such as a larger volume may have removed the
@@ -68,7 +71,7 @@ internal sealed record RolloutObservation(
         return Find((pod, set) => HasCrashed(pod) && IsChanged(pod, set));
 
         bool IsChanged(V1Pod pod, V1StatefulSet set) =>
-            changedSets.Contains(set.Name()) || StuckPods.IsOutdated(pod, set);
+            changedSets.Contains(set.Name()) || IsOutdated(pod, set);
 
         static bool HasCrashed(V1Pod pod) => !PodDiagnosis.IsEphemeral(pod)
             && !PodDiagnosis.IsRunning(pod, pod.ServerContainer())
@@ -83,11 +86,14 @@ internal sealed record RolloutObservation(
         return otherShards.All(ready.IsSupersetOf);
     }
 
+    /// <summary>A field that a transform removes looks like an edit, but an edit also raises the generation.</summary>
+    private bool IsStillEdited(V1Pod pod, V1StatefulSet set) =>
+        set.Generation() != _appliedGenerations.GetValueOrDefault(set.Name())
+        && ForecastFor(pod).LooksEdited(KubeModels.ToJson(set));
+
     /// <summary>The template is the one of the servers, and says nothing about Sentinels.</summary>
-    private bool? RestartsOnRevert(V1Pod pod, V1StatefulSet set) =>
-        _template is null || pod.ServerContainer() == ServerContainers.Sentinel
-            ? null
-            : RestartRule.RestartsOnRevert(pod, _template, _digests, KubeModels.ToJson(set));
+    private RestartForecast ForecastFor(V1Pod pod) =>
+        new(_digests, pod.ServerContainer() == ServerContainers.Sentinel ? null : _template, Last: null, Revisions);
 
     private bool IsCrashing(V1Pod pod) => PodDiagnosis.IsCrashing(pod, Now);
 

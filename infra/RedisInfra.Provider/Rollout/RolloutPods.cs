@@ -29,7 +29,10 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     {
         IsLossAllowed = inputs.AllowsLoss,
         IsChecked = uid => inputs.IsChecked(uid),
+        Change = inputs.ChangeId,
     };
+
+    private readonly PodRevisions _revisions = new();
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>
     public ConcurrentBag<(string Pod, string Why)> UnreachablePods { get; } = [];
@@ -45,7 +48,8 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     {
         var sets = await SetsAsync(cancellationToken);
         var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        return new(inputs, sets, pods, environment.Time.GetUtcNow() + client.ClockOffset);
+        await _revisions.ReadAsync(client, pods, sets, cancellationToken);
+        return new(inputs, sets, pods, _revisions, environment.Time.GetUtcNow() + client.ClockOffset);
     }
 
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>

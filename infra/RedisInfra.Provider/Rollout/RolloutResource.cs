@@ -26,7 +26,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var observed = await pods.ObserveAsync(cancellationToken);
         var setsDiffer = observed.MissingSets.Count > 0 || ChangedSets(observed.Generations, request.OldOutputs).Any();
-        if (setsDiffer || observed.Drifted.Length > 0)
+        if (setsDiffer || observed.HasDrifted)
             return true;
 
         var finder = new MoveFinder(environment, inputs, pods);
@@ -48,8 +48,17 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                         + "each pod restarts unless it has the declared template");
                 }
 
-                await PreviewMovesAsync(change, pods, observed, deadline);
-                var outdated = observed.PredictedRestarts;
+                var last = change.OldInputs is null ? null : DeclaredPod.From(change.OldInputs.Bag);
+                var outdated = observed.Foresee(Forecast.Restarts, last);
+                await PreviewMovesAsync(change, pods, observed, outdated, deadline);
+                // This is no effect: only the command sees the final template, and knows whether these pods restart.
+                if (observed.Foresee(Forecast.Undecided, last) is [_, ..] undecided)
+                {
+                    var listed = Amounts.List(undecided.Select(pod => pod.Name), RolloutWork.MaxPodsInPlan);
+                    await log.InfoAsync(change.Urn, $"{listed}: each pod restarts unless the update leaves its "
+                        + "StatefulSet with the template that the pod has");
+                }
+
                 if (outdated.Length == 0)
                     return;
                 if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
@@ -143,12 +152,12 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     private async Task PreviewMovesAsync(
         Change<Inputs<RolloutSpec>> change, RolloutPods pods, RolloutObservation observed,
-        CancellationToken cancellationToken)
+        IEnumerable<RolloutPod> outdated, CancellationToken cancellationToken)
     {
         var finder = new MoveFinder(environment, change.Inputs, pods);
         var moves = await finder.FindAsync(observed, limit: int.MaxValue, pinned: [], cancellationToken);
         // The scheduler places these pods again anyway.
-        var restarting = observed.PredictedRestarts.Select(pod => pod.Name);
+        var restarting = outdated.Select(pod => pod.Name);
         var named = moves.ExceptBy(restarting, found => found.Move.Pod.Name).Select(found => $"{found.Move}").ToList();
         if (named.Count > 0)
         {

@@ -24,6 +24,13 @@ internal static class RolloutWorkloads
         /// <summary>The UIDs of the pods whose restart the data check has foreseen.</summary>
         public string[] CheckedPods => inputs.Find<string[]>(nameof(Args.CheckedPods)) ?? [];
 
+        /// <summary>The id of the change that the data check has seen.</summary>
+        public string ChangeId => inputs.Find<string>(nameof(Args.ChangeId)) ?? "";
+
+        /// <summary>The generation with which Pulumi has left each StatefulSet, as far as it is known.</summary>
+        public Dictionary<string, long> AppliedGenerations =>
+            inputs.Bag.ReadKnown<Dictionary<string, long>>(nameof(Args.Generations)) ?? [];
+
         /// <summary>Whether a consent applies to the pod with this UID.</summary>
         public bool IsChecked(string uid) => inputs.CheckedPods.Intersect([uid, Consent.Always]).Any();
     }

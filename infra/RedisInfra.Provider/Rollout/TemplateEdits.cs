@@ -30,19 +30,19 @@ internal static partial class TemplateEdits
         return owners.HasPulumi && owners.LastEditor is null && !IsEdited(declared, workload);
     }
 
+    /// <summary>Whether somebody other than Pulumi has set a field in the spec of the workload's pods.</summary>
+    public static bool HasEditor(JsonObject workload) => OwnersOf(workload).SpecEditors
+        .Any(editor => !editor.WroteWholeObject && editor.SpecFields["f:template"]?["f:spec"] is not null);
+
+    /// <summary>The amount of a quantity such as 1Gi; null for any other string.</summary>
+    public static decimal? AmountIn(string text) =>
+        Quantity().IsMatch(text) ? JsonValue.Create(text).As<ResourceQuantity>().ToDecimal() : null;
+
     /// <summary>Whether a pod or a template lacks the declared value of a field that our manager has lost.</summary>
     public static bool HasEditedValue(DeclaredPod declared, JsonObject workload, JsonNode? actual)
     {
         var ourFields = OwnersOf(workload).DeclaredTemplateFields.ToList();
-        var template = new JsonObject
-        {
-            ["metadata"] = new JsonObject
-            {
-                ["labels"] = declared.Labels.DeepClone(),
-                ["annotations"] = declared.Annotations.DeepClone(),
-            },
-            ["spec"] = declared.Spec.DeepClone(),
-        };
+        var template = declared.ToTemplate();
         return ourFields.Count > 0 && ourFields.All(owned => Differs(template, actual, owned));
     }
 
@@ -124,12 +124,8 @@ internal static partial class TemplateEdits
     {
         if (actual is null)
             return declared is "" or "0" or "false";
-        if (Quantity().IsMatch(declared) && Quantity().IsMatch(actual))
-            return AmountOf(declared) == AmountOf(actual);
-        return declared == actual;
+        return declared == actual || (AmountIn(declared) is { } amount && amount == AmountIn(actual));
     }
-
-    private static decimal AmountOf(string quantity) => JsonValue.Create(quantity).As<ResourceQuantity>().ToDecimal();
 
     [GeneratedRegex(@"^[0-9]{1,14}(\.[0-9]{1,3})?([mkMGT]|[KMGT]i)?$")]
     private static partial Regex Quantity();

@@ -119,10 +119,10 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     {
         var malformed = Schema.Check(bag).ToList();
         failures?.AddRange(malformed);
-        // The digests of the workloads may be unknown, because their only purpose is to trigger an update when they
-        // change. Without the declared maxmemory, a preview only leaves out one check.
-        var hasUnknown = KubernetesSettings.WithoutLabels(bag).Any(
-            input => input.Key is not ("workloads" or "maxMemory") && PropertyValues.HasUnknown(input.Value));
+        // The digests and generations of the workloads may be unknown, because only the update needs all of them.
+        // Without the declared maxmemory, a preview only leaves out one check.
+        var hasUnknown = KubernetesSettings.WithoutLabels(bag).Any(input =>
+            input.Key is not ("workloads" or "generations" or "maxMemory") && PropertyValues.HasUnknown(input.Value));
         if (malformed.Count > 0 || hasUnknown)
             return null;
 

@@ -132,7 +132,7 @@ internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimePr
     {
         var pods = (await ReadPodsAsync(workload, cancellationToken)).Select(pod => pod.As<V1Pod>()).ToList();
         if (await ReadObservedSetAsync(workload, cancellationToken) is { } statefulSet)
-            return pods.Any(pod => StuckPods.IsOutdated(pod, statefulSet));
+            return pods.Any(pod => StuckPods.HasOtherRevision(pod, statefulSet));
         if (await ReadOwnersAsync(workload, cancellationToken) is not [var (_, deployment), .. var sets])
             return false;
 

@@ -163,7 +163,7 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
-    public async Task Up_RemovesWhatKubectlHasAdded_OpensNoLoadBalancer_AndLosesKeysOnlyWithConsent()
+    public async Task Up_RemovesWhatKubectlHasAdded_OpensNoLoadBalancer_AndRestartsNothingForRestartedAt()
     {
         const string Internal = "service.beta.kubernetes.io/azure-load-balancer-internal";
         await Project.KubectlAsync("annotate", "service", "cache", $"{Internal}=true", "note=temporary");
@@ -178,15 +178,22 @@ public sealed class StandaloneJourney(Journey.State state) : Journey(state)
         await Project.ReplacePodsAsync("scratch-0");
         await Project.RedisAsync("scratch-0", "SET key kept");
         await Project.KubectlAsync("annotate", "statefulset", "scratch", "--overwrite", "pulumi.com/patchForce=false");
-        (await Project.RunAsync("up", "--yes")).Failed(
-            "removes what kubectl has added: metadata.annotations.note\n", "restartedAt", "RI4671 ");
+        (await Project.RunAsync("up", "--yes", "--fail-on", "restart,data-loss")).Succeeded().Says(
+            "removes what kubectl has added: metadata.annotations.note\n", "restartedAt");
         Assert.Equal("kept", await Project.RedisAsync("scratch-0", "GET key"));
 
+        // Any other addition that has reached the pod would restart it.
+        const string Toleration =
+            """{"spec":{"template":{"spec":{"tolerations":[{"key":"spot","operator":"Exists"}]}}}}""";
+        await Project.KubectlAsync("patch", "statefulset", "scratch", "-p", Toleration);
+        await Project.ReplacePodsAsync("scratch-0");
+        await Project.RedisAsync("scratch-0", "SET key kept");
+        await Project.KubectlAsync("annotate", "statefulset", "scratch", "--overwrite", "pulumi.com/patchForce=false");
         var comment = Path.Combine(Project.Folder, "comment.md");
         var consent = (await Project.RunAsync("preview", "--markdown", comment)).Refused("RI4801 ").Consent;
         Assert.Contains(consent, await File.ReadAllTextAsync(comment));
         Project.Set("scratch.allowDataLoss", $"[{consent}]");
-        (await Project.UpAsync()).Succeeded().Says("1 pod restarted");
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says("because of tolerations", "1 pod restarted");
 
         var service = (await Project.GetAsync("Service", "cache"))!;
         Assert.Null(service["metadata"]!["annotations"]!["note"]);

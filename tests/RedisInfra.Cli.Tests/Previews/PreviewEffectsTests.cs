@@ -23,23 +23,6 @@ public sealed class PreviewEffectsTests
         Assert.Equal("Effects: no data moves, and no pod restarts.\n", new PreviewReport().ToText());
     }
 
-    [Theory]
-    [InlineData("good", "up to 5 pods restart, because of image; this rollback skips")]
-    [InlineData("bad", "5 pods restart")]
-    public void In_RollbackOfAnUnfinishedUpdate_SaysThatNotAllPodsRestart(string lastFinished, string expected)
-    {
-        Add("update", StatefulSet, "orders-0", WithImage("bad"), WithImage("good"));
-        Add("update", "redisinfra:index:Rollout", "orders-rollout",
-            $$"""{ "workloads": { "orders-0": "{{lastFinished}}" } }""", "{}");
-
-        Assert.StartsWith($"restart: orders: {expected}", Assert.Single(Lines()));
-
-        static string WithImage(string image) => $$"""
-            { "metadata": { "name": "orders-0", "annotations": { "{{TemplateAnnotation.Key}}": "{{image}}" } },
-              "spec": { "replicas": 5, "template": { "image": "{{image}}" } } }
-            """;
-    }
-
     [Fact]
     public void In_RestoreIntoANewDeployment_IsShown()
     {

@@ -22,11 +22,14 @@ internal sealed class FakeServers(FakeKubernetes cluster)
         ["aof_last_write_status"] = "ok",
     };
 
+    /// <summary>Whether each template of a StatefulSet is kept in a ControllerRevision.</summary>
+    public bool KeepsRevisions { get; set; }
+
     /// <summary>One reply that has the answer to every call.</summary>
-    public AgentReply ReplyOf(string pod)
+    public AgentReply ReplyOf(string pod, params string[] moreInfo)
     {
         var role = pod.EndsWith("-0", StringComparison.Ordinal) ? "role:master" : "role:slave\nmaster_link_status:up";
-        var info = string.Join('\n', Info.Select(field => $"{field.Key}:{field.Value}").Append(role));
+        var info = string.Join('\n', [.. Info.Select(field => $"{field.Key}:{field.Value}"), role, .. moreInfo]);
         return FakeKubernetes.Reporting(info) with { Health = new() { Info = info }, Folders = [], Drift = [] };
     }
 
@@ -47,6 +50,8 @@ internal sealed class FakeServers(FakeKubernetes cluster)
     {
         foreach (var workload in cluster.OfKind(Kinds.StatefulSet).Concat(cluster.OfKind(Kinds.Deployment)))
             cluster.RunPodsOf(workload);
+        if (KeepsRevisions)
+            cluster.OfKind(Kinds.StatefulSet).ForEach(cluster.AddRevisionOf);
 
         foreach (var pvc in cluster.OfKind(Kinds.Pvc).Where(pvc => pvc["status"] is null))
         {

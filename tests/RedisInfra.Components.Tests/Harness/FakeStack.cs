@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Pulumi;
 using RedisInfra.Kubernetes;
@@ -49,6 +50,9 @@ internal sealed class FakeStack
     public FakeKubernetes Cluster { get; } = new();
 
     public FakeServers Servers { get; }
+
+    /// <summary>What a Pulumi transform does to the pod template of each StatefulSet; null for nothing.</summary>
+    public Action<JsonNode>? Transform { get; set; }
 
     /// <summary>The resources by their names, each after its dependencies.</summary>
     public OrderedDictionary<string, ResourceState> State { get; } = [];

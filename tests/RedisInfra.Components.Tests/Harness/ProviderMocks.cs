@@ -62,6 +62,8 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
     private PropertyBag ApplyManifest(MockResourceArgs args)
     {
         var manifest = FakeKubernetes.ToJson(args.Inputs);
+        if (args.Type == "kubernetes:apps/v1:StatefulSet")
+            stack.Transform?.Invoke(manifest["spec"]!["template"]!);
         if (!isPreview)
         {
             stack.Servers.Apply(manifest);

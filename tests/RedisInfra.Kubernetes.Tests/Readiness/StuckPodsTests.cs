@@ -14,8 +14,8 @@ public sealed class StuckPodsTests
     [InlineData("old", 2, true)]
     [InlineData("new", 2, false)]
     [InlineData("old", 1, false)]
-    public void IsOutdated_OnceTheControllerHasSeenAnotherRevision(string revision, int observed, bool expected) =>
-        Assert.Equal(expected, StuckPods.IsOutdated(Pod(Loop, revision), Set(observed)));
+    public void HasOtherRevision_OnceTheControllerHasSeenIt(string revision, int observed, bool expected) =>
+        Assert.Equal(expected, StuckPods.HasOtherRevision(Pod(Loop, revision), Set(observed)));
 
     [Theory]
     [InlineData("persistentVolumeClaim", Later, false, true)]

@@ -208,26 +208,6 @@ public sealed partial class DataCheckTests
     }
 
     [Theory]
-    [InlineData("RollingUpdate", "edited", "redis:8.8", true)]
-    [InlineData("RollingUpdate", "declared", "redis:8.8", true)]
-    [InlineData("OnDelete", "edited", "redis:9.0", true)]
-    [InlineData("OnDelete", "earlier-edit", "redis:8.9", true)]
-    [InlineData("OnDelete", "declared", "redis:8.8", false)]
-    public async Task Check_TemplateWasEditedByHand_ChecksThePodsThatTheRevertRestarts(
-        string strategy, string revision, string image, bool isRefused)
-    {
-        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
-        ChangeImage(strategy, isByHand: true);
-        var pod = _cluster.Pod("cache-0");
-        pod["metadata"]!["labels"]!["controller-revision-hash"] = revision;
-        pod["spec"]!["containers"]![0]!["image"] = image;
-
-        var refusals = await RefusalsAsync(Inputs());
-
-        Assert.Equal(isRefused, refusals.Any(refusal => refusal.StartsWith("RI4801 ", StringComparison.Ordinal)));
-    }
-
-    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Check_PodHasAnotherFolderAndTheTemplateChanges_NeedsConsent(bool isRunning)
@@ -270,33 +250,6 @@ public sealed partial class DataCheckTests
         Assert.EndsWith("starts empty [effect: data]", Assert.Single(_engine.Lines).Message);
     }
 
-    [Fact]
-    public async Task Check_WebhookHasChangedTheTemplate_RestartsNothing()
-    {
-        ChangeImage("RollingUpdate", isByHand: false);
-        var state = await CheckAsync(Inputs());
-
-        Assert.False(await DiffersAsync(state, await CheckAsync(state)));
-        Assert.Empty(_engine.Lines);
-    }
-
-    [Theory]
-    [InlineData(true, "edited")]
-    [InlineData(false, "before-the-transformation")]
-    public async Task Check_UndeclaredRestartWithTheCodeOfTheLastChange_IsRefused(bool isByHand, string revision)
-    {
-        _persists = false;
-        var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
-        var state = await CheckAsync(Inputs(), code);
-        ChangeImage("OnDelete", isByHand);
-        _cluster.Pod("cache-0")["metadata"]!["labels"]!["controller-revision-hash"] = revision;
-
-        var answer = await _provider.Check(
-            new CheckRequest(s_urn, state, Inputs().WithSpec("allowDataLoss", new(code)), []), default);
-
-        Assert.StartsWith("RI4801 ", Assert.Single(answer.Failures!).Reason);
-    }
-
     /// <summary>The last update has removed the annotation with which kubectl had requested a restart.</summary>
     [Fact]
     public async Task Check_ConsentedRestartHasNotHappened_WithdrawsTheConsent()
@@ -312,35 +265,6 @@ public sealed partial class DataCheckTests
         Assert.Equal(["first"], consented.Read<string[]>("restarts")!);
         Assert.Empty(next.Read<string[]>("restarts")!);
         Assert.NotEqual(consented.Text("change"), next.Text("change"));
-    }
-
-    /// <summary>Only a change by hand takes the field away from our manager. The pod has the new revision.</summary>
-    private void ChangeImage(string strategy, bool isByHand)
-    {
-        var container = new JsonObject { ["f:name"] = new JsonObject() };
-        if (!isByHand)
-            container["f:image"] = new JsonObject();
-        var set = JsonNode.Parse("""
-            { "apiVersion": "apps/v1", "kind": "StatefulSet",
-              "metadata": { "name": "cache", "namespace": "prod", "generation": 2,
-                "annotations": { "redisinfra.io/template": "new" },
-                "managedFields": [{ "fieldsV1": {
-                  "f:metadata": { "f:annotations": { "f:redisinfra.io/template": {} } },
-                  "f:spec": { "f:template": { "f:spec": { "f:containers": {} } } } } }] },
-              "spec": { "template": { "spec": { "containers": [{ "name": "redis", "image": "redis:9.0" }] } } },
-              "status": { "observedGeneration": 2, "updateRevision": "edited" } }
-            """)!.AsObject();
-        var metadata = set["metadata"]!;
-        var fields = metadata["managedFields"]![0]!["fieldsV1"]!;
-        fields["f:spec"]!["f:template"]!["f:spec"]!["f:containers"]!["""k:{"name":"redis"}"""] = container;
-        metadata["labels"] = _cluster.Objects["StatefulSet prod/cache"]["metadata"]!["labels"]!.DeepClone();
-        set["spec"]!["updateStrategy"] = new JsonObject { ["type"] = strategy };
-        _cluster.Objects["StatefulSet prod/cache"] = set;
-
-        var pod = _cluster.Pod("cache-0")["metadata"]!;
-        pod["uid"] = "uid-of-cache-0";
-        pod["labels"]!["controller-revision-hash"] = "edited";
-        pod["ownerReferences"] = JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "cache" }]""");
     }
 
     private Task<UpdateResponse> UpdateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>

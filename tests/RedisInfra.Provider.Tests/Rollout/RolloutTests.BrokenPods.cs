@@ -29,9 +29,9 @@ public sealed partial class RolloutTests
     }
 
     [Theory]
-    [InlineData("True")]
-    [InlineData("False")]
-    public async Task Update_ServerWithoutPersistenceIsUnreachable_KeepsItsPod(string isReady)
+    [InlineData("True", "RI4801")]
+    [InlineData("False", "RI4671")]
+    public async Task Update_ServerWithoutPersistenceIsUnreachable_KeepsItsPod(string isReady, string code)
     {
         _cluster.Objects["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
             new JsonObject { [DurabilityAnnotation.Key] = "none" };
@@ -40,7 +40,7 @@ public sealed partial class RolloutTests
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
-        Assert.StartsWith("RI4671 cache-0-1: ", stopped.Message);
+        Assert.StartsWith($"{code} cache-0-1: ", stopped.Message);
         Assert.Empty(_restarted);
     }
 

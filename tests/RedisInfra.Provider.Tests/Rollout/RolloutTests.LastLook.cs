@@ -46,7 +46,7 @@ public sealed partial class RolloutTests
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
-        Assert.Contains("asks for your consent", stopped.Message);
+        Assert.Matches("^RI4801 cache-0-0: .*change-[0-9a-f]{8}", stopped.Message);
         Assert.Empty(_restarted);
 
         // This consent is left over from an earlier change, which has restarted an earlier pod.

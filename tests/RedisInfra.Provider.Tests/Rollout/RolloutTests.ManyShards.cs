@@ -40,18 +40,18 @@ public sealed partial class RolloutTests
         var calls = await RollAsync(Shards(100), preview: true);
 
         Assert.Contains(_engine.Lines, line => line.Message.Contains("more; up to 10 shards at once, in about 11 min"));
-        Assert.Equal((3, 10), (calls.Lists, calls.Depth));
+        Assert.Equal((4, 11), (calls.Lists, calls.Depth));
     }
 
     [Fact]
-    public async Task Diff_100Shards_MakesTwoCalls()
+    public async Task Diff_100Shards_MakesThreeCalls()
     {
         var inputs = Shards(100);
 
         var calls = await CallMeter.OfAsync(
             _cluster, () => Unhurried().Diff(new(s_urn, "id", inputs, inputs, [], inputs), default));
 
-        Assert.Equal((2, 1), (calls.Depth, calls.MostAtOnce));
+        Assert.Equal((3, 1), (calls.Depth, calls.MostAtOnce));
     }
 
     [Theory]

@@ -222,8 +222,11 @@ public sealed partial class RolloutTests
         Assert.False((await DiffAsync()).Changes);
     }
 
-    [Fact]
-    public async Task Update_DeclaredFieldIsMissingInTheTemplate_OnlyRestartsCheckedPods()
+    /// <summary>A transform has removed the field if Pulumi has left the StatefulSet as it is now.</summary>
+    [Theory]
+    [InlineData(1, "cache-0-0 cache-0-1 cache-1-1 cache-1-0")]
+    [InlineData(0, "cache-0-0 cache-0-1")]
+    public async Task Update_DeclaredFieldIsMissingInTheTemplate_RestartsUnlessThatIsAnEdit(int applied, string pods)
     {
         PutAppliedDigest("cache-1", "2");
         _cluster.Objects["StatefulSet prod/cache-1"]["metadata"]!["managedFields"] = JsonNode.Parse("""
@@ -232,12 +235,11 @@ public sealed partial class RolloutTests
         _cluster.Objects["StatefulSet prod/cache-1"]["spec"]!["updateStrategy"] =
             new JsonObject { ["type"] = "OnDelete" };
         var template = new JsonObject { ["spec"] = _cluster.Pod("cache-1-1")["spec"]!.DeepClone() };
-        var uid = (string)_cluster.Pod("cache-1-1")["metadata"]!["uid"]!;
 
         await UpdateAsync(inputs: Inputs("2")
-            .Add("template", InputValues.Write(template)).Add("checkedPods", PropertyValues.Texts([uid])));
+            .Add("template", InputValues.Write(template)).Add("generations", Bags.Map(("cache-1", new(applied)))));
 
-        Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1"], _restarted);
+        Assert.Equal(pods.Split(' '), _restarted);
     }
 
     private string Answer(string pod)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Pods;
@@ -41,6 +42,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     /// <summary>Whether the pod's StatefulSet has a newer pod template than the pod.</summary>
     public bool IsOutdated { get; init; }
+
+    /// <summary>The template from which an outdated pod was created; null if it couldn't be read.</summary>
+    public JsonNode? Template { get; init; }
 
     /// <summary>Whether it is an old pod that a takeover keeps from running.</summary>
     public bool IsStopped { get; init; }

@@ -60,6 +60,31 @@ public static class AddedFields
         .Where(path => !path.EndsWith("/last-applied-configuration", StringComparison.Ordinal))
         .Distinct();
 
+    /// <summary>A copy of the object without the fields that an update to this manifest removes.</summary>
+    public static JsonObject AfterUpdate(JsonNode? manifest, ObservedObject found) =>
+        Without(found.KubectlFields, manifest, found);
+
+    /// <summary>A copy of the object without what anybody has added to its spec, as a replacement leaves it.</summary>
+    public static JsonObject AfterReplacement(JsonNode? manifest, ObservedObject found)
+    {
+        var owned = found.Editors.Select(editor => new JsonObject { ["f:spec"] = editor.SpecFields.DeepClone() });
+        return Without(owned, manifest, found);
+    }
+
+    private static JsonObject Without(IEnumerable<JsonObject> owners, JsonNode? manifest, ObservedObject found)
+    {
+        var copy = found.Content.DeepClone().AsObject();
+        foreach (var (_, value) in owners.SelectMany(owned => Undeclared("", owned, manifest, copy)).ToList())
+        {
+            if (value.Parent is JsonObject map)
+                map.Remove(value.GetPropertyName());
+            else if (value.Parent is JsonArray list)
+                list.Remove(value);
+        }
+
+        return copy;
+    }
+
     private static bool Counts(Field field, ObservedEditor editor)
     {
         var isEmpty = field.Value is JsonObject { Count: 0 } or JsonArray { Count: 0 };

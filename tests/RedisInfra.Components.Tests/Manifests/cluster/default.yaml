@@ -373,6 +373,7 @@ spec:
 # Rollout cache-rollout
 allowsLoss: false
 checkedPods: []
+generations: {cache-0: 0, cache-1: 0, cache-2: 0}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   deployment: cache

@@ -679,6 +679,7 @@ workloads: {}
 # Rollout cache-rollout
 allowsLoss: false
 checkedPods: []
+generations: {cache: 0, cache-sentinel: 0}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   deployment: cache

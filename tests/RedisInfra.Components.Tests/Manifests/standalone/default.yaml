@@ -240,6 +240,7 @@ spec:
 # Rollout cache-rollout
 allowsLoss: false
 checkedPods: []
+generations: {cache: 0}
 kubernetes: {namespace: default, deployment: cache}
 spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache]}
 workloads: {cache: (digest)}

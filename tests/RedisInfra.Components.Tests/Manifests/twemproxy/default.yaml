@@ -477,6 +477,7 @@ spec:
 # Rollout cache-main-rollout
 allowsLoss: false
 checkedPods: []
+generations: {cache-main: 0}
 kubernetes: {namespace: default, deployment: cache}
 spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-main]}
 workloads: {cache-main: (digest)}

@@ -206,6 +206,7 @@ spec:
 # Rollout zk-rollout
 allowsLoss: false
 checkedPods: []
+generations: {zk: 0}
 kubernetes: {namespace: default, deployment: zk}
 spec: {deployment: zk, maxUnavailable: 1, moves: servers, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
 workloads: {zk: (digest)}

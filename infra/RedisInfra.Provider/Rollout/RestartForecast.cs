@@ -1,0 +1,91 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>What the declaration alone tells about the restart of a pod.</summary>
+internal enum Forecast
+{
+    /// <summary>Nothing that is declared restarts the pod.</summary>
+    Stays,
+
+    /// <summary>The pod has what is declared, but its StatefulSet may end up with another template.</summary>
+    Undecided,
+
+    /// <summary>The pod lacks what is declared.</summary>
+    Restarts,
+}
+
+/// <summary>
+/// Foresees the answer of <see cref="RestartRule"/> before the workloads are updated. The provider sees neither what
+/// transforms make of a template, nor whether an update removes kubectl's additions, so some pods stay undecided. Pure.
+/// </summary>
+/// <param name="Digests">The digests of the declared templates, by the names of their workloads.</param>
+/// <param name="Declared">The declared template; null if it isn't known.</param>
+/// <param name="Last">The template of the last update; null if it isn't known.</param>
+internal sealed record RestartForecast(
+    IReadOnlyDictionary<string, string> Digests, DeclaredPod? Declared, DeclaredPod? Last, PodRevisions Revisions)
+{
+    /// <summary>
+    /// Compares with the cluster instead of the Pulumi state, because an interrupted update may have applied a template
+    /// that isn't in the state.
+    /// </summary>
+    public Forecast For(V1Pod pod, JsonObject workload)
+    {
+        if (RestartsOnRevert(pod, workload) is { } restarts)
+            return restarts ? Forecast.Restarts : Forecast.Stays;
+
+        var isOutdated = IsOutdated(pod, workload);
+        var digest = isOutdated ? Revisions.DigestOf(pod) : DigestOn(workload);
+        if (digest == Digests.GetValueOrDefault(workload.Name()))
+            return isOutdated ? Forecast.Undecided : Forecast.Stays;
+
+        var template = isOutdated ? Revisions.TemplateOf(pod) : workload["spec"]?["template"];
+        return IsOnDelete(workload) && HasWhatIsNew(template) ? Forecast.Undecided : Forecast.Restarts;
+    }
+
+    /// <summary>Whether a pod restarts when an edit by hand to the template of its workload is reverted.</summary>
+    /// <returns>Null if nothing is known to be reverted.</returns>
+    public bool? RestartsOnRevert(V1Pod pod, JsonObject workload)
+    {
+        if (Declared is null || !LooksEdited(workload))
+            return null;
+
+        // With any other strategy, Kubernetes may replace the pod with an edited one at any moment.
+        if (!IsOnDelete(workload))
+            return true;
+
+        // A field that is only missing may have been removed by a transform, and then nothing brings it back.
+        if (!TemplateEdits.HasEditor(workload) && !DataLocation.Differs(Declared.TypedSpec, pod))
+            return null;
+
+        // An older template is either the declared one, or the result of an earlier edit.
+        return !IsOutdated(pod, workload) || TemplateEdits.HasEditedValue(Declared, workload, KubeModels.ToJson(pod));
+    }
+
+    /// <summary>Whether the declared template was applied to the workload, which lacks a part of it now.</summary>
+    public bool LooksEdited(JsonObject workload) => Declared is not null
+        && DigestOn(workload) == Digests.GetValueOrDefault(workload.Name())
+        && TemplateEdits.IsEdited(Declared, workload);
+
+    /// <summary>Whether the change only declares what kubectl or a transform has already given the pod.</summary>
+    private bool HasWhatIsNew(JsonNode? template)
+    {
+        var update = new TemplateUpdate(Last?.ToTemplate(), Declared?.ToTemplate());
+        var isKnownChange = update is { Old: not null, New: not null } && !JsonNode.DeepEquals(update.Old, update.New);
+        return isKnownChange && update.RestartReasons(Kinds.StatefulSet, template, template).Count == 0;
+    }
+
+    private bool IsOutdated(V1Pod pod, JsonObject workload) =>
+        StuckPods.SetOf(pod) is not null && RestartRule.IsOutdated(pod, workload.As<V1StatefulSet>(), Revisions);
+
+    private static bool IsOnDelete(JsonObject workload) =>
+        (string?)workload["spec"]?["updateStrategy"]?["type"] == "OnDelete";
+
+    private static string? DigestOn(JsonObject workload) =>
+        workload.Metadata().Annotations.Find(TemplateAnnotation.Key);
+}
