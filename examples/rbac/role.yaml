@@ -11,7 +11,8 @@ rules:
 - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete] }
 - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete] }
 - { apiGroups: [""], resources: [events, endpoints, resourcequotas], verbs: [get, list, watch] }
-- { apiGroups: [apps], resources: [replicasets, controllerrevisions], verbs: [get, list, watch] }
+- { apiGroups: [apps], resources: [replicasets], verbs: [get, list, watch] }
+- { apiGroups: [apps], resources: [controllerrevisions], verbs: [get, list, watch, delete] }
 - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch] }
 - { apiGroups: [""], resources: [pods/log], verbs: [get] }
 - { apiGroups: [""], resources: [pods/eviction], verbs: [create] }

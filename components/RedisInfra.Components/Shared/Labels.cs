@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Components;
 
@@ -15,7 +16,7 @@ internal static class Labels
     public const string Pool = "redisinfra.io/pool";
 
     /// <summary>The key of the label that the servers of all shards with replicas in one pool share.</summary>
-    public const string Ring = "redisinfra.io/ring";
+    public const string Ring = OrphanRules.RingLabel;
 
     /// <summary>The key of the label that holds the kind of workload of a single server.</summary>
     public const string Workload = "redisinfra.io/workload";

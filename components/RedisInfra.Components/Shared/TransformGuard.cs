@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Kubernetes;
 using Pulumi.Kubernetes.Apps.V1;
+using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
@@ -25,7 +26,7 @@ internal static class TransformGuard
     private static readonly ConditionalWeakTable<Resource, ComponentScope> s_objects = [];
     private static readonly ConditionalWeakTable<Resource, ComponentScope> s_servers = [];
 
-    /// <summary>The options of a component, with a transformation that runs after those of the user.</summary>
+    /// <summary>The options of a component, with a transformation that runs after the user's.</summary>
     public static ComponentResourceOptions AddTo(ComponentResourceOptions? options) =>
         ComponentResourceOptions.Merge(options ?? new(), new() { ResourceTransformations = { RunLast } });
 
@@ -69,7 +70,7 @@ internal static class TransformGuard
 
         // All objects have fixed names, so deleting "the old object" last would delete the new object. The provider
         // knows that, but the SDKs overrule it with false for each resource that a transform has returned.
-        if (child.Options is CustomResourceOptions options)
+        if (child.Options is CustomResourceOptions options && !TakesDataWithIt(child.Resource))
             options.DeleteBeforeReplace = true;
         if (s_servers.TryGetValue(child.Resource, out var scope))
         {
@@ -79,6 +80,10 @@ internal static class TransformGuard
 
         return new ResourceTransformationResult(child.Args, child.Options);
     }
+
+    /// <summary>A forced replacement of such an object must fail at its creation, before anything is deleted.</summary>
+    private static bool TakesDataWithIt(Resource child) => child is PersistentVolume or PersistentVolumeClaim
+        || (child is Deployment && s_servers.TryGetValue(child, out _));
 
     /// <summary>Fields that aren't known yet, or that mocks of users' tests haven't returned, aren't checked.</summary>
     /// <returns>An empty list of dependencies.</returns>

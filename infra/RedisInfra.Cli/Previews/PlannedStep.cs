@@ -44,6 +44,9 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>Whether the step is part of a replacement, which has up to three steps for the same resource.</summary>
     public bool Replaces => Op is "replace" or "create-replacement" or "delete-replaced";
 
+    /// <summary>Whether a replacement deletes the old resource only at the end of the update.</summary>
+    public bool DeletesLast => (bool?)Json["oldState"]?["delete"] is true;
+
     /// <summary>The properties that require the replacement.</summary>
     public IReadOnlyList<string> Reasons { get; init; } = [];
 

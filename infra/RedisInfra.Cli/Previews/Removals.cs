@@ -59,15 +59,13 @@ internal static class Removals
         var moved = preview.Steps.Where(step => step is { Type: Preflight, Replaces: true })
             .Select(step => step.Deployment).ToHashSet();
         var replacements = preview.Steps
-            .Where(step => step is { Type: StatefulSet, Replaces: true, OldDurability: not null, Reasons: [_, ..] })
-            .Where(step => !moved.Contains(step.Deployment))
-            .GroupBy(step => step.Urn);
-        foreach (var steps in replacements)
+            .Where(step => step is { Type: StatefulSet, Op: "replace", OldDurability: not null, Reasons: [_, ..] })
+            .Where(step => !moved.Contains(step.Deployment));
+        foreach (var set in replacements)
         {
-            var set = steps.First();
             if (!set.OnlyGrowsPvcs)
                 yield return Unprepared(set, $"Pulumi would replace it because of {Amounts.List(set.Reasons)}.");
-            else if (set.Op == "create-replacement" && steps.Any(step => step.Op == "delete-replaced"))
+            else if (set.DeletesLast)
                 yield return Unprepared(set, "Pulumi would delete it after its replacement, which has the same name.");
         }
 

@@ -19,7 +19,9 @@ public static class PublishedRoles
         new("policy", ["poddisruptionbudgets"], s_manage),
         new("networking.k8s.io", ["networkpolicies"], s_manage),
         new("", ["events", "endpoints", "resourcequotas"], s_read),
-        new("apps", ["replicasets", "controllerrevisions"], s_read),
+        new("apps", ["replicasets"], s_read),
+        // A StatefulSet that is deleted without its pods also leaves its revisions.
+        new("apps", ["controllerrevisions"], [.. s_read, "delete"]),
         new("discovery.k8s.io", ["endpointslices"], s_read),
         new("", ["pods/log"], ["get"]),
         new("", ["pods/eviction"], ["create"]),

@@ -83,7 +83,7 @@ public static class PodDeletion
     public static Diagnostic ShrinkRefusal(IEnumerable<string> pods) => RolloutErrors.NotReleased.At(
         Amounts.List(pods), "The StatefulSet would shrink by these pods, so it wasn't changed.",
         cause: "They weren't drained, for example because the Drain was replaced in the same run.",
-        remedy: "Declare the previous size and run up. Then scale in again, without options such as --replace.");
+        remedy: "Declare the previous size and run up. Then scale in again, without replacing a resource.");
 
     /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)

@@ -11,6 +11,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;

@@ -12,8 +12,8 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 

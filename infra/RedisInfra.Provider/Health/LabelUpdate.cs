@@ -28,7 +28,7 @@ internal static class LabelUpdate
         var client = await environment.OpenKubernetes(settings, cancellationToken);
         await KubernetesFailures.ExplainAsync(settings.Deployment ?? "", "A label couldn't be set", async () =>
         {
-            foreach (var kind in new[] { Kinds.Secret, Kinds.Service, Kinds.Pvc })
+            foreach (var kind in new[] { Kinds.Secret, Kinds.Service, Kinds.Pvc, "ConfigMap" })
                 await PatchAsync(kind, DeploymentLabels.Selector(settings));
             await PatchAsync(Kinds.Pvc, PvcSelector(change.Inputs.Spec));
         });

@@ -7,13 +7,12 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// The only code that deletes pods with data. It asks the servers, and <see cref="PodDeletion"/> decides.
+/// The only code that restarts pods with data. It asks the servers, and <see cref="PodDeletion"/> decides.
 /// </summary>
 internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient client)
 {

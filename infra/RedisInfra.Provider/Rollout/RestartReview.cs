@@ -9,7 +9,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;

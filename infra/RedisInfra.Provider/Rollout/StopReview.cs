@@ -8,7 +8,6 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Stopping;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;
-using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Provider.Rollout;
 

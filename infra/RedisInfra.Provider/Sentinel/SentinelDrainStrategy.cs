@@ -2,6 +2,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

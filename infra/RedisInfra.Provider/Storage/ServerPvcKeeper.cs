@@ -5,6 +5,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

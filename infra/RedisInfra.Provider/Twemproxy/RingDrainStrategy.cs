@@ -8,6 +8,7 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

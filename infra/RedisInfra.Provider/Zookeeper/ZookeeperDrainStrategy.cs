@@ -1,5 +1,6 @@
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Zookeeper;

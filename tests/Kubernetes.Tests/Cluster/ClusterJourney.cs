@@ -234,7 +234,7 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
 
         var destroy = await Project.RunAsync("destroy", "--yes", "--skip-preview");
 
-        destroy.Succeeded().Says(["declared to outlive it", "kubectl get pvc", .. pvcs]);
+        destroy.Succeeded().Says(["the retention policy is Retain", "kubectl get pvc", .. pvcs]);
         await Project.WaitUntilOnlyAsync([.. pvcs.Select(pvc => $"PersistentVolumeClaim/{pvc}")]);
     }
 

@@ -25,6 +25,7 @@ public sealed class LastGuardTests
         (await project.RunAsync("up", "--yes", "--replace", "**::orders-ips", "--replace", "**::orders-access"))
             .Succeeded();
 
+        (await project.RunAsync("up", "--yes", "--replace", "**:StatefulSet::**")).Refused("RI2015 StatefulSet ");
         (await project.RunAsync("status")).Succeeded();
         Assert.Equal(pods, await project.PodStartsAsync());
         await cluster.HasKeysAsync();
@@ -78,5 +79,6 @@ public sealed class LastGuardTests
         await cluster.HasKeysAsync();
         (await project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await project.ObjectsAsync());
+        Assert.Empty(await project.ListAsync("ControllerRevision", apiVersion: "apps/v1"));
     }
 }

@@ -126,15 +126,15 @@ public sealed class PreviewEffectsTests
     }
 
     [Theory]
-    [InlineData("delete-replaced", "create-replacement", "2Gi", "shop", "spec.volumeClaimTemplates", false)]
-    [InlineData("create-replacement", "delete-replaced", "2Gi", "shop", "spec.volumeClaimTemplates", true)]
-    [InlineData("delete-replaced", "create-replacement", "2Gi", "other", "spec.volumeClaimTemplates", true)]
-    [InlineData("delete-replaced", "create-replacement", "1Gi", "shop", "id", true)]
+    [InlineData(false, "2Gi", "shop", "spec.volumeClaimTemplates", false)]
+    [InlineData(true, "2Gi", "shop", "spec.volumeClaimTemplates", true)]
+    [InlineData(false, "2Gi", "other", "spec.volumeClaimTemplates", true)]
+    [InlineData(false, "1Gi", "shop", "id", true)]
     public void Replacement_OfAStatefulSetWithData_IsRefusedUnlessItsPvcsOnlyGrow(
-        string first, string last, string size, string team, string reason, bool isRefused)
+        bool deletesLast, string size, string team, string reason, bool isRefused)
     {
-        foreach (var op in new[] { first, "replace", last })
-            Add(op, StatefulSet, "orders-0", WithPvc("1Gi", "shop"), WithPvc(size, team), reason);
+        Add("replace", StatefulSet, "orders-0", WithPvc("1Gi", "shop"), WithPvc(size, team), reason);
+        _steps[0]!["oldState"]!["delete"] = deletesLast;
         var preview = PreviewDocument.Read(new JsonObject { ["steps"] = _steps.DeepClone() });
 
         Assert.Equal(isRefused, Removals.UnpreparedReplacementsIn(preview).Any());
@@ -225,8 +225,9 @@ public sealed class PreviewEffectsTests
     }
 
     [Theory]
-    [InlineData(StatefulSet, "replicas", true)]
-    [InlineData(StatefulSet, "volume", false)]
+    [InlineData(StatefulSet, "replicas", false)]
+    [InlineData("kubernetes:apps/v1:Deployment", "none", true)]
+    [InlineData("kubernetes:apps/v1:Deployment", "volume", false)]
     [InlineData("kubernetes:core/v1:PersistentVolumeClaim", "", true)]
     public void In_ReplacedWithItsData_IsDataLoss(string type, string durability, bool isLoss)
     {

@@ -3,8 +3,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Testing;
 using RedisInfra.Provider;
+using RedisInfra.Provider.Removal;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 

@@ -27,11 +27,25 @@ public sealed class TransformGuardTests
             if (child is not { Resource: KubernetesResource, Options: CustomResourceOptions options })
                 return;
             options.DeleteBeforeReplace = false;
-            objects.Add(options);
+            if (child.Resource is not (PersistentVolume or PersistentVolumeClaim))
+                objects.Add(options);
         })));
 
         Assert.NotEmpty(objects);
         Assert.All(objects, options => Assert.True(options.DeleteBeforeReplace));
+    }
+
+    /// <summary>Unlike the pods of a StatefulSet, its pod would be deleted with it.</summary>
+    [Fact]
+    public async Task Replacement_OfTheDeploymentOfAServer_DoesNotDeleteFirst()
+    {
+        var children = new ConcurrentBag<ResourceTransformationArgs>();
+        var args = new RedisStandaloneArgs { Workload = RedisStandaloneWorkload.Deployment };
+
+        await ClusterRun.OfAsync(() => _ = new RedisStandalone("cache", args, With(children.Add)));
+
+        var server = children.Single(child => child.Args is DeploymentArgs);
+        Assert.Null(((CustomResourceOptions)server.Options).DeleteBeforeReplace);
     }
 
     [Theory]

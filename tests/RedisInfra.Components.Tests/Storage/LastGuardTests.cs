@@ -45,17 +45,6 @@ public sealed class LastGuardTests
         refusal.Says("cache-2-0 doesn't say what it has");
     }
 
-    [Fact]
-    public async Task Preview_PodsHaveLostTheirStatefulSet_NamesThem()
-    {
-        var stack = await FakeStack.DeployAsync("cluster");
-        await stack.DeleteAsync("cache-shard-2");
-
-        var messages = await stack.PreviewAsync();
-
-        messages.Says("RI4909 cache-2-0, cache-2-1: The pod runs without its StatefulSet");
-    }
-
     /// <summary>Pulumi only deletes the pods when the HealthCheck has passed.</summary>
     [Fact]
     public async Task Up_OrphansAreNoLongerDeclared_GoesOnAndRemovesThem()
@@ -64,9 +53,11 @@ public sealed class LastGuardTests
         await stack.DeleteAsync("cache-shard-3");
 
         await stack.UpAsync("shards: 3");
+        var preview = await stack.PreviewAsync("shards: 3");
         stack.Servers.Info["cluster_enabled"] = 1;
         await stack.DeleteAsync("cache-shard-3-volumes");
 
+        preview.Says("RI4909 cache-3-0, cache-3-1: The pod runs without its StatefulSet");
         Assert.Equal(6, stack.Cluster.OfKind(Kinds.Pod).Count);
     }
 
@@ -234,7 +225,7 @@ public sealed class LastGuardTests
 
     private static void AssertNothingIsLeft(FakeStack stack)
     {
-        string[] kinds = [Kinds.Pod, Kinds.Pvc, "ConfigMap"];
+        string[] kinds = [Kinds.Pod, Kinds.Pvc, "ConfigMap", "ControllerRevision"];
         Assert.Empty(kinds.SelectMany(kind => stack.Cluster.OfKind(kind)).Select(FakeKubernetes.KeyOf));
     }
 }

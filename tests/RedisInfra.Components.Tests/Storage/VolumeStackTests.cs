@@ -46,7 +46,7 @@ public sealed class VolumeStackTests
         var stack = await DeployAsync(topology);
         var pvcs = stack.Cluster.OfKind(Kinds.Pvc).Select(FakeKubernetes.KeyOf);
 
-        (await stack.DestroyAsync()).Says("declared to outlive it");
+        (await stack.DestroyAsync()).Says("the retention policy is Retain");
 
         Assert.Equal(pvcs, ObjectsOf(stack));
     }

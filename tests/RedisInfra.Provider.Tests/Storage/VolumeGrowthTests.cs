@@ -248,7 +248,7 @@ public sealed class VolumeGrowthTests
 
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         await CreateAsync(Inputs("1Gi"));
-        await UpdateAsync(Inputs("1Gi"), Inputs("1Gi", pods: ["orders-0-0"]));
+        await UpdateAsync(Inputs("1Gi", pods: ["orders-0-0"]), Inputs("1Gi"));
         Assert.All(_engine.Lines, line => Assert.StartsWith("RI4606", line.Message));
 
         await Assert.ThrowsAsync<KubeException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));

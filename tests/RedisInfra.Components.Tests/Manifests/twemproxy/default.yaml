@@ -456,7 +456,8 @@ spec:
   - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, list, watch, create, patch, delete]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, list, watch, create, patch, delete]}
   - {group: "", isClusterWide: false, resources: [events, endpoints, resourcequotas], verbs: [get, list, watch]}
-  - {group: apps, isClusterWide: false, resources: [replicasets, controllerrevisions], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [replicasets], verbs: [get, list, watch]}
+  - {group: apps, isClusterWide: false, resources: [controllerrevisions], verbs: [get, list, watch, delete]}
   - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [get, list, watch]}
   - {group: "", isClusterWide: false, resources: [pods/log], verbs: [get]}
   - {group: "", isClusterWide: false, resources: [pods/eviction], verbs: [create]}

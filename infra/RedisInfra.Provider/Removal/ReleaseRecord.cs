@@ -6,7 +6,7 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Provider.Storage;
+namespace RedisInfra.Provider.Removal;
 
 /// <summary>
 /// The ConfigMap NAME-releases, which has the <see cref="PodReleases"/> of a deployment. The releases are in

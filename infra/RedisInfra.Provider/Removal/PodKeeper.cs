@@ -11,7 +11,7 @@ using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
-namespace RedisInfra.Provider.Storage;
+namespace RedisInfra.Provider.Removal;
 
 /// <summary>
 /// The last guard of the pods of one StatefulSet with data. Pulumi deletes such a StatefulSet without its pods, so they
@@ -60,6 +60,15 @@ internal sealed class PodKeeper(ProviderEnvironment environment, EngineLog log, 
         foreach (var pod in pods)
             await client.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
         await WaitUntilGoneAsync(urn, client, pods, cancellationToken);
+        await DeleteRevisionsAsync(client, cancellationToken);
+    }
+
+    /// <summary>The StatefulSet has left these too, and no Secret is deleted while one of them names it.</summary>
+    private async Task DeleteRevisionsAsync(IKubeClient client, CancellationToken cancellationToken)
+    {
+        var revisions = await client.ListAsync("apps/v1", PodRevisions.Kind, inputs.Spec.Selector, cancellationToken);
+        foreach (var revision in revisions)
+            await client.DeleteAsync("apps/v1", PodRevisions.Kind, null, revision.Name(), null, cancellationToken);
     }
 
     private async Task RefuseNeededAsync(

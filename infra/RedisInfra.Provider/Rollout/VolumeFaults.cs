@@ -4,7 +4,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
 
-namespace RedisInfra.Provider.Storage;
+namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Reads the PVCs and PersistentVolumes of a pod, for <see cref="MountedVolumes"/>.</summary>
 internal static class VolumeFaults

@@ -2,8 +2,9 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Tests.Storage;
 
-namespace RedisInfra.Provider.Tests.Storage;
+namespace RedisInfra.Provider.Tests.Removal;
 
 /// <summary>Claims of what is destroyed, which are kept or go as declared, and told of, whatever it is.
 /// </summary>

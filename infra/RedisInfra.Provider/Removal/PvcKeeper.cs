@@ -7,7 +7,7 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Provider.Storage;
+namespace RedisInfra.Provider.Removal;
 
 /// <summary>Keeps or deletes the PVCs of StatefulSets as declared. A PVC is only deleted after a release.</summary>
 internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)

@@ -1,0 +1,57 @@
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Removal;
+
+/// <summary>
+/// What a Drain does for one kind of deployment. It runs before the workloads change, and is deleted after them.
+/// </summary>
+internal abstract class DrainStrategy<TSpec>(ProviderEnvironment environment, EngineLog log)
+    : TopologyStrategy<Components.Drain, TSpec> where TSpec : class, ITopologySpec<TSpec>
+{
+    private readonly PvcKeeper _pvcs = new(environment, log);
+
+    protected ProviderEnvironment Environment => environment;
+
+    protected EngineLog Log => log;
+
+    /// <summary>Moves keys, roles and votes away from the members that are no longer declared.</summary>
+    protected abstract Task DrainAsync(Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken);
+
+    /// <summary>The pods with data.</summary>
+    protected virtual IEnumerable<string> PodsOf(TSpec spec) => spec.Pods;
+
+    /// <summary>The pods that a drain empties.</summary>
+    protected virtual IEnumerable<string> LeavingPods(TSpec old, TSpec declared) => old.Pods.Except(declared.Pods);
+
+    /// <summary>
+    /// Only a drain that has succeeded releases pods, and no release of an earlier run outlasts its start.
+    /// </summary>
+    protected sealed override async Task RunAsync(
+        Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken)
+    {
+        if (change.Inputs.Kubernetes is not { Deployment: not null } settings)
+        {
+            await DrainAsync(change, cancellationToken);
+            return;
+        }
+
+        var declared = change.Inputs.Spec;
+        List<string> leaving = change.OldInputs is { } old ? [.. LeavingPods(old.Spec, declared)] : [];
+        var record = new ReleaseRecord(environment, settings);
+        await record.RevokeAsync([.. PodsOf(declared), .. leaving], cancellationToken);
+        await DrainAsync(change, cancellationToken);
+        await _pvcs.ReleaseAsync(settings, leaving, cancellationToken);
+    }
+
+    protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag)
+    {
+        var spec = SpecIn(bag);
+        yield return ("safePods", spec is null ? PropertyValue.Computed : PropertyValues.Texts(spec.AllPods));
+    }
+
+    protected override Task RemoveAsync(Urn urn, TopologyInputs<TSpec> inputs, CancellationToken cancellationToken) =>
+        _pvcs.EndAsync(urn, inputs.Where, inputs.Spec.Pods, inputs.Kubernetes, cancellationToken);
+}
