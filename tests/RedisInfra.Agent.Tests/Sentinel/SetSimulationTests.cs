@@ -20,13 +20,23 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Agents_ManySeeds_KeepTheKeysAndRecover() => Seeds.ManyPass(seed => Run(new(seed)));
 
     [Fact]
-    public void Election_OfSentinelsThatMissedASwitchover_IsNotUndoneWhenThePartitionEnds() => Run(new(7816));
+    public void Replica_IsPromotedWhileItsAgentWaitsForAnAnswer_DoesNotStop() => Seeds.AllPass(0, 5, seed =>
+    {
+        var world = Start(new(seed) { MayLoseWrites = true });
+        var master = world.Master!;
+        var replica = world.Members.First(member => member != master);
 
-    [Fact]
-    public void Replica_IsPromotedWhileItsAgentWaitsForAnAnswer_DoesNotStop() => Run(new(9884));
+        // A replica waits for a second before it stops. One slow query begins in that second, and ends after it.
+        replica.Delete();
+        world.Pass(500);
+        world.Sentinels[0].AgentDelay = 900;
+        world.Pass(500);
+        master.Follow(replica.Host);
+        replica.Promote();
+        world.Pass(1_500);
 
-    [Fact]
-    public void Replica_ThatLeavesWithTheOnlyCopyOfAWrite_IsPromotedFirst() => Run(new(9342));
+        Assert.True(replica.IsMaster);
+    });
 
     [Fact]
     public void Set_RestartsAndTheLastMasterCannotReadItsTerms_PromotesNoOtherUntilTheFileIsDeleted()

@@ -161,6 +161,17 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(step, StepAfterWaiting(leaving, set, 10));
     }
 
+    [Fact]
+    public void Member_ThatLeavesWithTheOnlyCopyOfAWrite_IsPromotedFirst()
+    {
+        var behind = Replica("m2", s_second) with { HasJoined = true, IsPromotable = true, Offset = 9 };
+        var leaving = behind with { Host = "m0", IsLeaving = true, Offset = 10 };
+        var emptyFormerMaster = new MemberReport("m1", MemberPhase.Running, Term.None) { ReplicationId = "x" };
+        var set = Set(s_sentinel, leaving, emptyFormerMaster, behind);
+
+        Assert.Equal(MemberStep.Promote, StepAfterWaiting(leaving, set, 0));
+    }
+
     /// <summary>The Sentinels have elected m1 while m2, whose term they never knew, was cut off.</summary>
     [Theory]
     [InlineData(Contents.Keys, "m1")]
