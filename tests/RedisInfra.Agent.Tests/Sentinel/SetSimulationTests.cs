@@ -20,6 +20,28 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
     public void Agents_ManySeeds_KeepTheKeysAndRecover() => Seeds.ManyPass(seed => Run(new(seed)));
 
     [Fact]
+    public void Master_EndsRightAfterItsSwitchover_IsNotReplacedByAReplicaThatIsBehind() => Seeds.AllPass(0, 30, seed =>
+    {
+        var world = Start(new(seed) { DownAfter = 5_000 });
+        var master = world.Master!;
+        var successor = world.Members.First(member => member != master);
+        var behind = world.Members.Except([master, successor]).ToList();
+        behind.ForEach(replica => replica.FrozenUntil = long.MaxValue);
+        master.Write();
+
+        master.Delete();
+        for (var left = 20_000; left > 0 && !successor.IsMaster; left--)
+            world.Pass(1);
+        master.Replace(30_000);
+        behind.ForEach(replica => replica.FrozenUntil = 0);
+        if (behind.Count > 0 && world.OneIn(2))
+            successor.Delete();
+
+        world.Recover();
+        Assert.Empty(world.FindLostWrites());
+    });
+
+    [Fact]
     public void Replica_IsPromotedWhileItsAgentWaitsForAnAnswer_DoesNotStop() => Seeds.AllPass(0, 5, seed =>
     {
         var world = Start(new(seed) { MayLoseWrites = true });

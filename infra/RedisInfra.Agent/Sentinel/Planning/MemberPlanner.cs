@@ -240,7 +240,7 @@ public static class MemberPlanner
         var latest = set.LatestTerm;
         var isFollowedByOldMaster = input.Others
             .Any(member => member.Host == latest.Master && member.Upstream == self.Host && !member.IsSwitchingOver);
-        if (isFollowedByOldMaster && set.HasQuorum)
+        if ((isFollowedByOldMaster || HasMasterLeftAfterSwitchover(input)) && set.HasQuorum)
         {
             var hasMissedTerm = latest.IsAfter(self.Term);
             long? completeSince = hasMissedTerm ? null : self.Term.CompleteSince ?? self.Term.Number;
@@ -259,6 +259,30 @@ public static class MemberPlanner
         if (self.Contents == Contents.Keys || set.IsComplete)
             return input.After(15, Unnamed, RecordTerm(input.NextTerm, "it was promoted, and no other master answers"));
         return input.After(15, Unnamed, new(MemberStep.Detach, "this member is empty, and another may have keys"));
+    }
+
+    /// <summary>
+    /// Whether the old master can't confirm its switchover to this member, because its pod or its agent has ended.
+    /// Sentinels never elect a member that already is a master. So unless this member begins its term before they miss
+    /// the old master, they promote another replica, which may lack writes.
+    /// </summary>
+    private static bool HasMasterLeftAfterSwitchover(MemberInput input)
+    {
+        var self = input.Self;
+        var set = input.Set;
+        var oldMaster = set.LatestTerm.Master;
+        var isUpToDate = self is { HasJoined: true, Contents: Contents.Keys } && !set.LatestTerm.IsAfter(self.Term);
+        var hasOldMasterLeft = !set.Members.Any(member =>
+            member.Host == oldMaster && member.Phase is MemberPhase.Running or MemberPhase.Unreachable);
+
+        // A replica that still has its link shows that the old master runs.
+        var isUnrivaled = input.Others.All(member =>
+            member is { IsMaster: false, IsCandidate: false, IsLinkUp: false } && member.Offset <= self.PreviousOffset);
+
+        // Sentinels that consider the old master up haven't promoted this member.
+        var unsuspecting = set.Sentinels.Count(sentinel => sentinel.Term.Master == oldMaster && !sentinel.IsMasterDown);
+        var isNoElection = set.IsSentinelMajority(unsuspecting) && !set.IsPromoting;
+        return isUpToDate && hasOldMasterLeft && isUnrivaled && isNoElection;
     }
 
     private static MemberDecision PlanReplica(MemberInput input)

@@ -172,6 +172,45 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(MemberStep.Promote, StepAfterWaiting(leaving, set, 0));
     }
 
+    [Theory]
+    [InlineData("nothing", MemberStep.RecordTerm)]
+    [InlineData("the old master is busy", MemberStep.Wait)]
+    [InlineData("a replica has its link", MemberStep.Wait)]
+    [InlineData("a replica is ahead", MemberStep.Wait)]
+    [InlineData("a replica is a master too", MemberStep.Wait)]
+    [InlineData("a Sentinel misses the old master", MemberStep.Wait)]
+    [InlineData("a Sentinel promotes", MemberStep.Wait)]
+    [InlineData("it has no keys", MemberStep.Wait)]
+    public void Successor_WhoseOldMasterHasLeft_BeginsItsTermAtOnceUnlessInDoubt(string doubt, MemberStep step)
+    {
+        var self = Replica("m0", s_second) with
+        {
+            IsMaster = true,
+            HasJoined = true,
+            ReplicationId = "c",
+            PreviousOffset = 10,
+            Contents = doubt == "it has no keys" ? Contents.Nothing : Contents.Keys,
+        };
+        var oldMaster = s_master with
+        {
+            Phase = doubt == "the old master is busy" ? MemberPhase.Unreachable : MemberPhase.Stopped,
+        };
+        var replica = Replica("m2", s_second) with
+        {
+            IsLinkUp = doubt == "a replica has its link",
+            Offset = doubt == "a replica is ahead" ? 11 : 10,
+            IsMaster = doubt == "a replica is a master too",
+        };
+        var sentinel = s_sentinel with
+        {
+            IsMasterDown = doubt == "a Sentinel misses the old master",
+            IsPromoting = doubt == "a Sentinel promotes",
+        };
+        var set = Set(s_sentinel, self, oldMaster, replica) with { Sentinels = [s_sentinel, sentinel] };
+
+        Assert.Equal(step, StepAfterWaiting(self, set, 0));
+    }
+
     /// <summary>The Sentinels have elected m1 while m2, whose term they never knew, was cut off.</summary>
     [Theory]
     [InlineData(Contents.Keys, "m1")]
