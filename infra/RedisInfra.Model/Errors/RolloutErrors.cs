@@ -32,7 +32,8 @@ public static class RolloutErrors
             + "removed. The pods keep running.",
         Cause: "An option has let Pulumi skip a step, or go on after a step had failed.",
         Remedy: "Run `redisinfra up` without such options. It drains and removes the pods, or adopts them if you "
-            + "declare them again. If Pulumi then reports an integrity error, run `pulumi state repair` first.");
+            + "declare them again. If Pulumi then reports an integrity error, run `pulumi state repair` first, which "
+            + "needs Pulumi 3.136 or newer.");
 
     public static readonly DiagnosticDescriptor RestartNotSafe = new(
         "RI4675",

@@ -20,18 +20,23 @@ internal sealed class PodRevisions
     /// <summary>Null for a revision that was looked for, and doesn't exist.</summary>
     private readonly ConcurrentDictionary<string, JsonObject?> _byName = [];
 
-    /// <summary>Reads the revisions if a pod has another revision than its StatefulSet.</summary>
+    /// <summary>Reads the revisions if a pod has another revision than its StatefulSet, or has outlived it.</summary>
     public async Task ReadAsync(
         IKubeClient client, IEnumerable<V1Pod> pods, IEnumerable<V1StatefulSet> sets,
         CancellationToken cancellationToken)
     {
-        var needed =
+        var ofOutdated =
             from pod in pods
             join set in sets on StuckPods.SetOf(pod) equals set.Name()
             where StuckPods.HasOtherRevision(pod, set)
             from name in new[] { StuckPods.RevisionOf(pod), StuckPods.RevisionOf(set) }
-            where !_byName.ContainsKey(name)
-            group name by $"{Labels.Instance}={pod.GetLabel(Labels.Instance)}";
+            select (Pod: pod, Name: name);
+        var ofOrphans = pods.Where(pod => StuckPods.SetOf(pod) is null && StuckPods.RevisionOf(pod) != "")
+            .Select(pod => (Pod: pod, Name: StuckPods.RevisionOf(pod)));
+        var needed =
+            from revision in ofOutdated.Concat(ofOrphans)
+            where !_byName.ContainsKey(revision.Name)
+            group revision.Name by $"{Labels.Instance}={revision.Pod.GetLabel(Labels.Instance)}";
         await Concurrently.ForEachAsync(needed, async names =>
         {
             // A revision has the labels of its pods.

@@ -48,6 +48,15 @@ internal sealed record RestartForecast(
         return IsOnDelete(workload) && HasWhatIsNew(template) ? Forecast.Undecided : Forecast.Restarts;
     }
 
+    /// <summary>
+    /// A pod that has outlived its StatefulSet is adopted, and its revision says what was declared for it.
+    /// </summary>
+    public Forecast ForOrphan(V1Pod pod)
+    {
+        var hasDeclaredTemplate = Digests.Any(set => pod.IsNamedAfter(set.Key) && set.Value == Revisions.DigestOf(pod));
+        return hasDeclaredTemplate ? Forecast.Undecided : Forecast.Restarts;
+    }
+
     /// <summary>Whether a pod restarts when an edit by hand to the template of its workload is reverted.</summary>
     /// <returns>Null if nothing is known to be reverted.</returns>
     public bool? RestartsOnRevert(V1Pod pod, JsonObject workload)

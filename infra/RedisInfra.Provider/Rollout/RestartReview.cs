@@ -200,7 +200,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             return Forecast.Restarts;
         if (!forecast.Digests.Keys.Any(pod.IsNamedAfter))
             return Forecast.Stays;
-        return workload is null ? Forecast.Restarts : forecast.For(pod, workload);
+        return workload is null ? forecast.ForOrphan(pod) : forecast.For(pod, workload);
     }
 
     private static string? Annotation(JsonObject? workload, string key) => workload?.Metadata().Annotations.Find(key);

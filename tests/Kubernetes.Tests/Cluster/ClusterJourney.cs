@@ -151,7 +151,7 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         var starts = await Project.PodStartsAsync();
 
         Project.Set("orders.unsupportedConfig", "{ repl-diskless-load: flushdb }");
-        (await Project.UpAsync()).Refused("RI2003 ", "repl-diskless-load");
+        (await Project.RunAsync("up", "--yes")).Refused("RI2003 ", "repl-diskless-load");
         Project.Set("orders.unsupportedConfig", "{ no-such-directive: 1 }");
         (await Project.UpAsync()).Failed("RI4813 ", "no-such-directive", "No pod was restarted");
         Project.Set("orders.unsupportedConfig", null);

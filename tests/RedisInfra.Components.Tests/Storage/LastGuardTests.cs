@@ -45,6 +45,21 @@ public sealed class LastGuardTests
         refusal.Says("cache-2-0 doesn't say what it has");
     }
 
+    [Theory]
+    [MemberData(nameof(Workloads))]
+    public async Task Up_EphemeralPodsHaveLostTheirStatefulSet_AdoptsThemWithoutConsent(string topology, string set)
+    {
+        var stack = new FakeStack(topology, FakeStack.Ephemeral);
+        stack.Servers.KeepsRevisions = true;
+        await stack.UpAsync();
+        var pods = stack.Versions.Where(version => version.StartsWith($"{Kinds.Pod} ")).ToList();
+        await stack.DeleteAsync(set);
+
+        await stack.UpAsync();
+
+        Assert.Empty(pods.Except(stack.Versions));
+    }
+
     /// <summary>Pulumi only deletes the pods when the HealthCheck has passed.</summary>
     [Fact]
     public async Task Up_OrphansAreNoLongerDeclared_GoesOnAndRemovesThem()
