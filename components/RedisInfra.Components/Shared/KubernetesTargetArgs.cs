@@ -16,10 +16,7 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     [Input("deployment")]
     public Input<string>? Deployment { get; set; }
 
-    /// <summary>
-    /// The name of the servers that are removed together: a pool, the StatefulSet of a standalone server, or else the
-    /// whole deployment.
-    /// </summary>
+    /// <summary>The name of the servers that are removed together: a pool, or else the whole deployment.</summary>
     [Input("group")]
     public Input<string>? Group { get; set; }
 

@@ -19,10 +19,9 @@ internal static class RedisStandalonePreflight
         preflight.Nfs.AddStorage("", args.Storage, [scope.Folder], args.EffectiveResources);
         preflight.AddGroup(new(GroupKind.SingleServers, scope.Name, Shards: 1, Copies: 1));
 
-        // Each kind of workload uses its own folder on the volume.
+        // The other kind of workload has another pod, and another folder on the volume.
         var workload = scope.IsStatefulSet ? Kinds.StatefulSet : Kinds.Deployment;
-        if (args.Storage is not DataStorage.Ephemeral)
-            preflight.Needs.Immutable.Add(ImmutableKeys.Workload, workload);
+        preflight.Needs.Immutable.Add(ImmutableKeys.Workload, workload);
         if (scope.IsStatefulSet)
             preflight.AddStatefulSet(scope.Name, pods: 1);
         preflight.AddCertificate(args.Tls, scope.Name);

@@ -29,8 +29,6 @@ internal static class RedisStandaloneWorkloads
         var set = new ServerSet(scope, "server", scope.Name, scope.PodSelector, [scope.Folder], template)
         {
             Kind = $"{args.Workload}",
-            // On ephemeral storage, a Deployment can take the place of the StatefulSet.
-            Group = scope.Folder,
             Volumes = [data],
             Persists = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone,
         };
@@ -42,7 +40,6 @@ internal static class RedisStandaloneWorkloads
 
         options.DependsOn.Add(ServiceBuilder.DeclareNodes(
             scope, set.Selector, args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()));
-        scope.Inventory.AddGroup(scope.Folder);
         var statefulSet = set.DeclareSingle(options);
         return Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], moves: null);
     }

@@ -60,6 +60,17 @@ public sealed class LastGuardTests
         Assert.Empty(pods.Except(stack.Versions));
     }
 
+    [Theory]
+    [InlineData("statefulSet", "deployment")]
+    [InlineData("deployment", "statefulSet")]
+    public async Task Up_EphemeralServerGetsTheOtherKindOfWorkload_IsRefused(string before, string after)
+    {
+        var cache = $"{FakeStack.Ephemeral}, allowDataLoss: [always]";
+        var stack = await FakeStack.DeployAsync("standalone", $"{cache}, workload: {before}");
+
+        await stack.RefusesAsync($"workload: {after}", "Workload would change from ");
+    }
+
     /// <summary>Pulumi only deletes the pods when the HealthCheck has passed.</summary>
     [Fact]
     public async Task Up_OrphansAreNoLongerDeclared_GoesOnAndRemovesThem()

@@ -21,7 +21,7 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Restores { get; init; }
 
-    /// <summary>The groups of servers that can be removed while the deployment stays; null if there are none.</summary>
+    /// <summary>The pools, each of which can be removed while the deployment stays; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Groups { get; init; }
 

@@ -75,7 +75,6 @@ workloads: {cache: (digest)}
 # HealthCheck cache-last-check
 kubernetes: {namespace: default, deployment: cache}
 spec:
-  groups: [cache-0]
   objects:
   - {kind: ConfigMap, name: cache-mark}
   - {kind: NetworkPolicy, name: cache}
@@ -426,7 +425,7 @@ spec:
   updateStrategy: {type: OnDelete}
 ---
 # Volumes cache-server-volumes
-kubernetes: {namespace: default, deployment: cache, group: cache-0}
+kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: []
   pods: [cache-0]
