@@ -49,9 +49,14 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var health = Evaluate(compared, observation);
         return health with { Findings = health.Findings.RemoveAll(IsRolledBack) };
 
-        // The pods that an interrupted scale-in was about to remove may be declared again.
-        bool IsRolledBack(Finding finding) => finding.Message.Is(HealthErrors.UpdateUnfinished)
-            && finding.Subjects is [_, ..] pods && pods.All(target.HasPod);
+        // The pods that an unfinished scale-in or stop was about to remove may be declared again.
+        bool IsRolledBack(Finding finding)
+        {
+            if (finding.Message.Is(StopErrors.PodRemains))
+                return !target.IsStopped;
+            return finding.Message.Is(HealthErrors.UpdateUnfinished)
+                && finding.Subjects is [_, ..] pods && pods.All(target.HasPod);
+        }
     }
 
     /// <summary>Merges equal findings, also from several deployments. Dead nodes come first, and notes last.</summary>

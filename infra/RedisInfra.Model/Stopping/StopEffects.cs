@@ -14,7 +14,7 @@ public static class StopEffects
     /// </summary>
     public static Effect? Find(Declaration last, Declaration target, Observation observation)
     {
-        var current = target.Workloads.Sum(workload => observation.Find(workload.Kind, workload.Name)?.Replicas ?? 0);
+        var current = target.Workloads.Sum(workload => CountPods(workload, observation));
         var hasBackups = target.OfKind(Kinds.CronJob).Any();
         if (target.IsStopped && current > 0)
         {
@@ -29,4 +29,8 @@ public static class StopEffects
         var start = $"starts {Amounts.Count(starting, "pod")}, and waits until the deployment serves";
         return new(EffectKind.Start, hasBackups ? $"{start}; backups resume" : start);
     }
+
+    private static int CountPods(DeclaredObject workload, Observation observation) =>
+        observation.Find(workload.Kind, workload.Name)?.Replicas
+        ?? observation.Pods.Count(pod => pod.IsOrphan && workload.Selects(pod.Labels));
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Stopping;
 using RedisInfra.Model.Tests.Health;
@@ -71,6 +72,16 @@ public sealed class StoppedHealthTests
     }
 
     [Fact]
+    public void EvaluateBeforeUpdate_RefusedStopIsRolledBack_DoesNotReportThePod()
+    {
+        _deployment.AddPod(_deployment.Pod(0));
+
+        var health = DeploymentHealth.EvaluateBeforeUpdate(Stopped, _deployment.Declared, _deployment.Seen);
+
+        Assert.Empty(health.Findings);
+    }
+
+    [Fact]
     public void Evaluate_CronJobResumed_IsReverted()
     {
         _deployment.Change(Kinds.CronJob, found => found with { IsSuspended = false });
@@ -88,6 +99,19 @@ public sealed class StoppedHealthTests
         Assert.Equal(EffectKind.Start, StopEffects.Find(Stopped, running.Declared, _deployment.Seen)?.Kind);
         Assert.Null(StopEffects.Find(Stopped, Stopped, _deployment.Seen));
         Assert.Null(StopEffects.Find(Stopped, running.Declared, running.Seen));
+    }
+
+    [Fact]
+    public void Effect_PodHasLostItsStatefulSet_IsAStop()
+    {
+        var labels = new Dictionary<string, string>(_deployment.Pod(0).Labels)
+        {
+            [StatefulSetPods.NameLabel] = "cache-0",
+        };
+        _deployment.AddPod(new("cache-0", "uid", labels));
+        _deployment.Delete(Kinds.StatefulSet);
+
+        Assert.Equal(EffectKind.Stop, StopEffects.Find(_deployment.Declared, Stopped, _deployment.Seen)?.Kind);
     }
 
     private List<string> Findings() =>
