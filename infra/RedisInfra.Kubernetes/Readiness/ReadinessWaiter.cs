@@ -44,7 +44,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 progress.Update(state);
                 var (expired, due) = clock.Update(state.Reasons, elapsed);
                 if (expired.Count > 0 || elapsed >= timeout)
-                    throw await GiveUpAsync(live, state, expired, elapsed, cancellationToken);
+                    throw await GiveUpAsync(live, state, expired, timeout, cancellationToken);
 
                 next = due is { } early && early < timeout ? early : timeout;
                 // The message about a load balancer changes at this time, even if no object does.
@@ -55,7 +55,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
             else if (elapsed >= timeout)
             {
                 throw await GiveUpAsync(
-                    target, ReadinessState.Waiting("its state couldn't be read"), [], elapsed, cancellationToken);
+                    target, ReadinessState.Waiting("its state couldn't be read"), [], timeout, cancellationToken);
             }
 
             await run.ChangedAsync(next - elapsed, _time, cancellationToken);
@@ -63,7 +63,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
     }
 
     private async Task<ReadinessException> GiveUpAsync(
-        JsonObject target, ReadinessState state, IReadOnlyList<NotReadyReason> expired, TimeSpan elapsed,
+        JsonObject target, ReadinessState state, IReadOnlyList<NotReadyReason> expired, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var isTimeout = expired.Count == 0;
@@ -73,7 +73,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         var lines = new List<string>
         {
             isTimeout
-                ? $"{target.Kind()} {address} isn't ready after {elapsed.TotalSeconds:0} s: {state.Summary}"
+                ? $"{target.Kind()} {address} isn't ready after {timeout.TotalSeconds:0} s: {state.Summary}"
                 : $"{target.Kind()} {address} can't become ready: {state.Summary}",
         };
         foreach (var reason in reasons)

@@ -74,7 +74,8 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
         var failed = await FailAsync(set, s_quick with { Timeout = TimeSpan.FromSeconds(4) });
         Assert.True(failed.IsTimeout);
         AssertReason(failed, ReasonKind.Probe, "Readiness probe failed: LOADING");
-        Assert.Contains("isn't ready after 4 s: 0 of 1 pods ready; probe-0: running, not ready", failed.Message);
+        const string Summary = "isn't ready after 4 s: 0 of 1 pods ready; probe-0: running, not ready";
+        Assert.True(failed.Message.Contains(Summary), failed.Message);
     }
 
     [LabFact]
