@@ -31,12 +31,30 @@ public sealed class IssuerTests : ProjectFixture
         (await updating).Succeeded();
         var starts = await Project.PodStartsAsync();
 
+        // The Service is the last object of the update, and kube-proxy needs up to a second to route it.
+        await Poll.UntilAsync(IsServiceRoutedAsync, Poll.Healing, () => $"a route to the Service {Name}");
         await RequireClientCertificatesAsync();
 
         Assert.Equal(starts, await Project.PodStartsAsync());
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
         Assert.Equal("", await Project.KubectlAsync("get", "certificates,secrets", "-o", "name"));
+    }
+
+    private async Task<bool> IsServiceRoutedAsync()
+    {
+        const int TlsPort = 6380;
+        var address = await Project.AddressAsync(Name);
+        using var deadline = new CancellationTokenSource(NodeNetwork.ConnectTimeout);
+        try
+        {
+            await using var stream = await NodeNetwork.ConnectAsync(node: null, address, TlsPort, deadline.Token);
+            return true;
+        }
+        catch (Exception exception) when (NodeNetwork.IsOutage(exception))
+        {
+            return false;
+        }
     }
 
     private async Task RequireClientCertificatesAsync()
