@@ -145,7 +145,7 @@ public sealed class TwemproxyServerPoolArgs : ResourceArgs, IRedisServer
     public InputMap<string> Config { get; set; } = new();
 
     /// <summary>
-    /// Any other directives of redis.conf, including those of modules. Setting or removing one may lose keys, and
+    /// Any other directives of redis.conf, such as module directives. Setting or removing one may lose keys, and
     /// <c>status</c> names them. Directives that the component sets itself, and values that are known to lose keys, are
     /// refused here too.
     /// </summary>

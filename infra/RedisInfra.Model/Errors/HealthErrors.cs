@@ -98,10 +98,10 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor SurplusServer = new(
         "RI4921",
-        Text: "The workload was scaled by hand, and this server may have writes that no other server has.",
-        Cause: "Reverting the change removes the server.",
-        Remedy: "Save the keys that you need with `redisinfra connect`, or declare as many replicas as the workload "
-            + "has now.");
+        Text: "The pod isn't declared, and its server may have writes that no other server has.",
+        Cause: "Its workload was scaled by hand, or was deleted during a scale-in. An update removes the server.",
+        Remedy: "Save the keys that you need with `redisinfra connect`, or first run up with a size that includes the "
+            + "pod.");
 
     public static readonly DiagnosticDescriptor ForeignPod = new(
         "RI4922",

@@ -92,13 +92,15 @@ internal sealed class PodKeeper(ProviderEnvironment environment, EngineLog log, 
         var gracePeriod = pods.Select(PodDiagnosis.GracePeriod).DefaultIfEmpty().Max();
         var wait = new Wait("the pods to end", gracePeriod + s_reportTimeout, s_pause, environment.Time);
         var deleted = pods.Select(pod => pod.Uid()).ToHashSet();
-        List<V1Pod> left;
+        List<V1Pod> left = [];
         do
         {
+            var before = left.Count;
             left = (await ListAsync(client, cancellationToken)).FindAll(pod => deleted.Contains(pod.Uid()));
             if (left.Count == 0)
                 return;
-            log.Progress(urn, $"waiting for {Amounts.Count(left.Count, "pod")} to end");
+            if (left.Count != before)
+                log.Progress(urn, $"waiting for {Amounts.Count(left.Count, "pod")} to end");
         }
         while (await wait.TryPauseAsync(cancellationToken));
 

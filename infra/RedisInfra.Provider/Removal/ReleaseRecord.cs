@@ -48,7 +48,7 @@ internal sealed class ReleaseRecord(ProviderEnvironment environment, KubernetesS
             await ChangeAsync([PodReleases.Keep(groups: [])], cancellationToken);
     }
 
-    /// <summary>Revokes the releases of those of these pods that have one.</summary>
+    /// <summary>Revokes the releases of these pods, as far as they have any.</summary>
     public async Task RevokeAsync(IEnumerable<string> pods, CancellationToken cancellationToken)
     {
         var releases = await ReadAsync(cancellationToken);

@@ -22,7 +22,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     public IReadOnlyList<string> Reverted { get; init; } = [];
 
     /// <summary>
-    /// Those of <see cref="Pods"/> that may stay after all. The Rollout sees their final template, so only the Rollout
+    /// The <see cref="Pods"/> that may stay after all. The Rollout sees their final template, so only the Rollout
     /// asks for consent to lose their keys.
     /// </summary>
     public IReadOnlyList<V1Pod> Undecided { get; init; } = [];

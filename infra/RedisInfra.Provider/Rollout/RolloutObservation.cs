@@ -29,7 +29,11 @@ internal sealed record RolloutObservation(
 
     /// <summary>The names of the pods that have outlived their declared StatefulSet.</summary>
     public IReadOnlyList<string> Orphans =>
-        [.. AllPods.Where(pod => !pod.IsTerminating() && MissingSets.Any(pod.IsNamedAfter)).Select(pod => pod.Name())];
+    [
+        .. from pod in AllPods
+           where !pod.IsTerminating() && MissingSets.Any(set => StatefulSetPods.IsPodOf(set, pod.Name()))
+           select pod.Name(),
+    ];
 
     /// <summary>The names of the pods that aren't ready, or may only be ready between two crashes.</summary>
     public IReadOnlyList<string> Broken =>

@@ -71,7 +71,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         {
             var surplus = Finding.About(
                 pod.Name, HealthLevel.AtRisk, HealthErrors.WorkloadScaled,
-                "The pod isn't declared: its workload was scaled by hand. It has no data of its own.",
+                "The pod isn't declared, and has no data of its own.",
                 remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which removes it.");
             return surplus with { Action = UpAction.Revert };
         }

@@ -30,7 +30,7 @@ public static class SentinelDrainPlanner
             return new SentinelSetPlan.NotReady([ServerErrors.Unreachable.At(
                 declared.Where,
                 "No Sentinel answers, so the present master isn't known.",
-                remedy: "Start the Sentinels.")]);
+                remedy: "Start the Sentinels. If their StatefulSet is missing, first run up with the previous size.")]);
         }
         var unclear = SentinelHealth.Check(observed).Where(SentinelHealth.IsUnclear).ToImmutableArray();
         if (observed.Master is not { } master || !unclear.IsEmpty)
