@@ -8,19 +8,25 @@ internal sealed class NodeProject(CliProject project)
 {
     private string Folder => Path.Combine(Path.GetDirectoryName(project.StackFile)!, "typescript");
 
-    public static async Task<NodeProject> CreateAsync(CliProject project, NodePackages packages)
+    /// <param name="main">A program in the folder of these tests; null for the example.</param>
+    public static async Task<NodeProject> CreateAsync(CliProject project, NodePackages packages, string? main = null)
     {
+        var tests = Path.Combine(Repository.Root, "tests/Kubernetes.Tests/Languages");
         var created = new NodeProject(project);
         Directory.CreateDirectory(created.Folder);
         string[] files =
         [
             .. Directory.EnumerateFiles(NodePackages.Example),
-            .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests/Kubernetes.Tests/Languages"), "*.js"),
+            .. Directory.EnumerateFiles(tests, "*.js"),
+            Path.Combine(tests, "pulumi-language-nodejs"),
         ];
         foreach (var file in files)
             File.Copy(file, Path.Combine(created.Folder, Path.GetFileName(file)));
         Directory.CreateSymbolicLink(Path.Combine(created.Folder, "node_modules"), packages.Modules);
-        project.Environment["PATH"] = packages.SearchPath;
+        if (main is not null)
+            await File.AppendAllTextAsync(Path.Combine(created.Folder, "Pulumi.yaml"), $"main: {main}\n");
+        // Pulumi's own language host comes first, if it is installed.
+        project.Environment["PATH"] = $"{packages.SearchPath}:{created.Folder}";
         project.Environment["CONTEXT"] = Lab.Context;
         (await created.RunAsync($"""
             pulumi stack init trial
@@ -33,9 +39,10 @@ internal sealed class NodeProject(CliProject project)
     /// <summary>Runs commands in the folder, with node and plain <c>pulumi</c>.</summary>
     public async Task<CliResult> RunAsync(string script)
     {
+        // The language host is on the PATH.
+        const string Setup = "eval \"$(\"$0\" setup)\"\nunset PULUMI_IGNORE_AMBIENT_PLUGINS";
         await using var run = new CliRun(
-            "sh", ["-ec", $"cd \"$1\"\neval \"$(\"$0\" setup)\"\n{script}", CliRun.Launcher, Folder],
-            project.Environment);
+            "sh", ["-ec", $"cd \"$1\"\n{Setup}\n{script}", CliRun.Launcher, Folder], project.Environment);
         return await run.EndAsync(2 * CliProject.Limit);
     }
 

@@ -9,8 +9,8 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
         await using var project = await CliProject.CreateAsync();
         var node = await NodeProject.CreateAsync(project, packages);
 
-        (await node.RunAsync("npx tsc && node automation.js ./bin/index.js preview")).Succeeded().Says(" to create");
-        var up = (await node.RunAsync("node automation.js ./bin/index.js up")).Succeeded()
+        (await node.RunAsync("npx tsc --noEmit && pulumi preview")).Succeeded().Says(" to create");
+        var up = (await node.RunAsync("pulumi up --yes --skip-preview")).Succeeded()
             .Says($"orders.{project.Namespace}.svc:6379", "[secret]");
 
         var password = await project.SecretAsync("orders-auth", "password");
@@ -27,12 +27,12 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
     public async Task Transform_LabelsEveryObject_VolumesGrowWhileThePodsRunAndNoSizeIsTransformed()
     {
         await using var project = await CliProject.CreateAsync();
-        var node = await NodeProject.CreateAsync(project, packages);
-        (await node.RunAsync("SIZE=100Mi node automation.js ./labels.js up")).Succeeded();
+        var node = await NodeProject.CreateAsync(project, packages, "labels.js");
+        (await node.RunAsync("SIZE=100Mi pulumi up --yes --skip-preview")).Succeeded();
         var pods = await project.PodStartsAsync();
 
-        (await node.RunAsync("SIZE=200Mi node automation.js ./labels.js up")).Succeeded();
-        var resized = await node.RunAsync("SIZE=200Mi REPLICAS=1 node automation.js ./labels.js preview");
+        (await node.RunAsync("SIZE=200Mi pulumi up --yes --skip-preview")).Succeeded();
+        var resized = await node.RunAsync("SIZE=200Mi REPLICAS=1 pulumi preview");
 
         Assert.NotNull(await project.GetAsync("StatefulSet", "cache", "apps/v1"));
         Assert.Single(await project.ListAsync("ConfigMap", "team=shop"));
@@ -45,9 +45,9 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
     public async Task Options_OfAComponent_ReachItsResources()
     {
         await using var project = await CliProject.CreateAsync();
-        var node = await NodeProject.CreateAsync(project, packages);
+        var node = await NodeProject.CreateAsync(project, packages, "options.js");
 
-        (await node.RunAsync("node automation.js ./options.js up")).Succeeded();
+        (await node.RunAsync("pulumi up --yes --skip-preview")).Succeeded();
 
         var state = await node.StateAsync();
         var component = state["RedisStandalone cache"].Single();
