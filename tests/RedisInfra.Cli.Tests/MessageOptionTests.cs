@@ -21,7 +21,7 @@ public partial class MessageOptionTests
     /// <summary>The commands that pass unknown options to Pulumi, with the options that messages name.</summary>
     private static readonly Dictionary<string, string[]> s_pulumiOptions = new()
     {
-        ["up"] = ["--refresh", "--diff"],
+        ["up"] = ["--refresh", "--diff", "--disable-integrity-checking"],
         ["preview"] = ["--refresh", "--diff"],
         ["destroy"] = ["--diff"],
         ["config"] = ["--secret", "--path"],
