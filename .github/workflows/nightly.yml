@@ -17,6 +17,7 @@ jobs:
       matrix:
         include:
           - { name: all }
+          - { name: walk, minutes: 300 }
           - { name: soak, filter: FullyQualifiedName~.Reliability. }
           - { name: soak, filter: FullyQualifiedName~.Placement. }
           - { name: soak, filter: "FullyQualifiedName!~.Reliability.&FullyQualifiedName!~.Placement." }
@@ -30,6 +31,7 @@ jobs:
       LAB_HOME: /lab
       NAME: ${{ matrix.name }}
       FILTER: ${{ matrix.filter }}
+      MINUTES: ${{ matrix.minutes }}
     steps:
       - run: |
           apt-get update
@@ -49,7 +51,7 @@ jobs:
         run: |
           micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=22
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
-      - run: ./redisinfra test "$NAME" ${FILTER:+--filter "$FILTER"}
+      - run: ./redisinfra test "$NAME" ${FILTER:+--filter "$FILTER"} ${MINUTES:+--minutes "$MINUTES"}
 
   smoke:
     runs-on: ubuntu-24.04

@@ -4,6 +4,7 @@
 . "$HERE/pki.sh"
 FIRST_NODES=(node-a node-b node-c)
 ZONES=(zone-a zone-b zone-c)
+SYNC_FREQUENCY=${LAB_SYNC_FREQUENCY:-5s}
 
 # The last letter of a name determines the addresses: node-a is 1, and has 10.250.0.11 and the pods 10.244.1.0/24.
 node_number() { echo $((36#${1#node-} - 9)); }
@@ -31,7 +32,8 @@ write_node_configuration() {
   local node=$1 folder=$CLUSTER/nodes/$1/etc template
   mkdir -p "$folder" "$L"/{run,log}/"$node"
   for template in "$HERE"/etc/node/*; do
-    sed "s#@LAB@#$L#g; s#@NODE@#$node#g; s#@PODS@#$(node_pods "$node")#g" "$template" > "$folder/${template##*/}"
+    sed "s#@LAB@#$L#g; s#@NODE@#$node#g; s#@PODS@#$(node_pods "$node")#g; s#@SYNC@#$SYNC_FREQUENCY#" \
+      "$template" > "$folder/${template##*/}"
   done
 }
 

@@ -135,6 +135,8 @@ start_nfs
 mapfile -t nodes < <(all_nodes)
 stage "bringing up the nodes ${nodes[*]}"
 for node in "${nodes[@]}"; do
+  # A node only reads its configuration when it boots.
+  grep -qsx "syncFrequency: $SYNC_FREQUENCY" "$CLUSTER/nodes/$node/etc/kubelet.yaml" || shut_down "$node"
   boot "$node"
   heal "$node"
 done

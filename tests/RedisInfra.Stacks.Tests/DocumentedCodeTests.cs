@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Tests;
 
 namespace RedisInfra.Stacks.Tests;
 

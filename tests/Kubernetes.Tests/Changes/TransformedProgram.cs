@@ -5,8 +5,8 @@ using RedisInfra.Stacks;
 namespace Kubernetes.Tests.Changes;
 
 /// <summary>
-/// The entry point of this assembly: the program of the stack files, with a transformation that labels the pods of all
-/// StatefulSets, as a company's own program might.
+/// The program of the stack files, with a transformation that labels the pods of all StatefulSets, as a company's own
+/// program might.
 /// </summary>
 internal static class TransformedProgram
 {
@@ -15,7 +15,7 @@ internal static class TransformedProgram
 
     public const string Label = "team";
 
-    public static Task<int> Main() =>
+    public static Task<int> RunAsync() =>
         Deployment.RunAsync(RedisProgram.DeclareAsync, new StackOptions { ResourceTransformations = { AddLabel } });
 
     /// <summary>Makes the project run this program.</summary>

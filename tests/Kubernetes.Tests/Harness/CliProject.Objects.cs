@@ -109,10 +109,12 @@ internal sealed partial class CliProject
     }
 
     /// <summary>Creates a small PVC, for example as the target of backups.</summary>
-    public Task CreateClaimAsync(string name) => ApplyAsync($$"""
+    public Task CreateClaimAsync(string name) => ApplyAsync(ClaimManifest(name));
+
+    public static string ClaimManifest(string name) => $$"""
         { "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": { "name": "{{name}}" },
           "spec": { "accessModes": ["ReadWriteOnce"], "resources": { "requests": { "storage": "100Mi" } } } }
-        """);
+        """;
 
     /// <summary>The folder of a pod's volume on this machine.</summary>
     public async Task<string> VolumeAsync(string pod, string deployment = Deployment)

@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using Kubernetes.Tests.Preflight;
 using RedisInfra.Cli.Common;
 using RedisInfra.Kubernetes;
-using YamlDotNet.RepresentationModel;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -142,30 +141,9 @@ internal sealed partial class CliProject : IAsyncDisposable
             StringComparison.Ordinal));
     }
 
-    /// <summary>Changes one setting in the stack file, and keeps all others.</summary>
-    /// <param name="path">Such as "orders.resources.memory". Just a name stands for a whole deployment.</param>
-    /// <param name="yaml">The new value; null removes the setting.</param>
-    public void Set(string path, string? yaml)
-    {
-        var file = ParseYaml(File.ReadAllText(StackFile));
-        var names = path.Split('.');
-        var parent = (YamlMappingNode)file["config"]["redis-infra:redis"];
-        foreach (var name in names[..^1])
-        {
-            parent.Children.TryAdd(name, new YamlMappingNode());
-            parent = (YamlMappingNode)parent[name];
-        }
-
-        if (yaml is null)
-            parent.Children.Remove(names[^1]);
-        else
-            parent.Children[names[^1]] = ParseYaml(yaml);
-
-        using var writer = new StringWriter();
-        new YamlStream(new YamlDocument(file)).Save(writer, assignAnchors: false);
-        // A stack file that people write has no marker for the end of the document.
-        File.WriteAllText(StackFile, $"{writer}".Replace("\n...\n", "\n"));
-    }
+    /// <inheritdoc cref="StackText.With"/>
+    public void Set(string path, string? yaml) =>
+        File.WriteAllText(StackFile, new StackText(File.ReadAllText(StackFile)).With(path, yaml).Text);
 
     /// <summary>Disposes of something, such as a client or an S3 server, together with the project.</summary>
     public T Own<T>(T owned)
@@ -264,13 +242,6 @@ internal sealed partial class CliProject : IAsyncDisposable
     private Task DeleteNfsFolderAsync() => Poll.UntilAsync(
         async () => await Child.RunAsync("rm", ["-rf", NfsFolder], _ => { }, CancellationToken.None) == 0,
         Poll.Healing, () => $"the deletion of {NfsFolder}");
-
-    private static YamlNode ParseYaml(string text)
-    {
-        var stream = new YamlStream();
-        stream.Load(new StringReader(text));
-        return stream.Documents[0].RootNode;
-    }
 
     /// <summary>Adds the settings for placement, and allows this machine and the client outside to connect.</summary>
     private void Save(string text)

@@ -35,14 +35,16 @@ internal static class NodeNetwork
     }
 
     public static Task<RespConnection> ConnectToRedisAsync(string? node, string address, int port, string password) =>
-        RespConnection.ConnectAsync(new RespConnectionOptions
-        {
-            Name = $"{address}:{port}",
-            Connect = token => ConnectAsync(node, address, port, token),
-            Password = password,
-            ConnectTimeout = ConnectTimeout,
-            CommandTimeout = CommandTimeout,
-        });
+        RespConnection.ConnectAsync(OptionsFor(node, address, port, password));
+
+    public static RespConnectionOptions OptionsFor(string? node, string address, int port, string password) => new()
+    {
+        Name = $"{address}:{port}",
+        Connect = token => ConnectAsync(node, address, port, token),
+        Password = password,
+        ConnectTimeout = ConnectTimeout,
+        CommandTimeout = CommandTimeout,
+    };
 
     /// <summary>Whether a client would try again after this exception.</summary>
     public static bool IsOutage(Exception exception) => exception

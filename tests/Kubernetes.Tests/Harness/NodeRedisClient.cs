@@ -6,10 +6,22 @@ namespace Kubernetes.Tests.Harness;
 /// A client on a node, with one connection. It stays with the member to which a cluster has redirected it, and begins
 /// again at the first address after any other error.
 /// </summary>
-internal sealed class NodeRedisClient(string? node, Func<Task<string>> firstAddress, int port, string password)
-    : IWorkloadClient
+/// <param name="connect">Connects to the target of a redirection, or to the first address for null.</param>
+internal sealed class NodeRedisClient(Func<(string Host, int Port)?, Task<RespConnection>> connect) : IWorkloadClient
 {
     private RespConnection? _connection;
+
+    /// <summary>A client without TLS, which only follows redirections to IP addresses.</summary>
+    public NodeRedisClient(string? node, Func<Task<string>> firstAddress, int port, string password)
+        : this(async redirection =>
+        {
+            var address = redirection?.Host ?? await firstAddress();
+            if (!System.Net.IPAddress.TryParse(address, out _))
+                throw new IOException($"{address} is no IP address");
+            return await NodeNetwork.ConnectToRedisAsync(node, address, port, password);
+        })
+    {
+    }
 
     public async Task<bool> TrySetAsync(string key, string value) =>
         await TryAsync(RespCommand.Create("SET", key, value)) is "OK";
@@ -23,12 +35,12 @@ internal sealed class NodeRedisClient(string? node, Func<Task<string>> firstAddr
         _connection = null;
     }
 
-    private async Task<string?> TryAsync(RespCommand command)
+    /// <summary>The words of the reply; null after an error.</summary>
+    public async Task<string?> TryAsync(RespCommand command)
     {
         try
         {
-            var reply = await SendAsync(command);
-            return reply.IsNull ? "" : reply.Text;
+            return Format(await SendAsync(command));
         }
         catch (Exception exception) when (NodeNetwork.IsOutage(exception))
         {
@@ -37,9 +49,12 @@ internal sealed class NodeRedisClient(string? node, Func<Task<string>> firstAddr
         }
     }
 
+    private static string Format(RespValue reply) =>
+        reply.Kind == RespKind.Array ? string.Join(' ', reply.Items.Select(Format)) : reply.Text;
+
     private async Task<RespValue> SendAsync(RespCommand command)
     {
-        _connection ??= await NodeNetwork.ConnectToRedisAsync(node, await firstAddress(), port, password);
+        _connection ??= await connect(null);
         try
         {
             return await _connection.ExecuteAsync(command);
@@ -47,12 +62,9 @@ internal sealed class NodeRedisClient(string? node, Func<Task<string>> firstAddr
         catch (RedisErrorException redirect) when (redirect.Code is "MOVED" or "ASK")
         {
             // MOVED 3999 10.0.0.7:6379
-            var address = redirect.Error.Split(' ')[2].Split(':')[0];
-            if (!System.Net.IPAddress.TryParse(address, out _))
-                throw;
-
+            var target = redirect.Error.Split(' ')[2].Split(':');
             await DisposeAsync();
-            _connection = await NodeNetwork.ConnectToRedisAsync(node, address, port, password);
+            _connection = await connect((target[0], int.Parse(target[^1])));
             if (redirect.Code == "ASK")
                 await _connection.ExecuteAsync(RespCommand.Create("ASKING"));
             return await _connection.ExecuteAsync(command);

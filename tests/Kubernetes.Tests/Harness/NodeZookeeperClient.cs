@@ -6,7 +6,7 @@ namespace Kubernetes.Tests.Harness;
 /// A client of an ensemble's Service on a node. Each key is a znode that is written once. Each connection has a new
 /// session, so its server has all writes that were acknowledged before.
 /// </summary>
-internal sealed class NodeZookeeperClient(string? node, string address) : IWorkloadClient
+internal sealed class NodeZookeeperClient(string? node, Func<Task<string>> address) : IWorkloadClient
 {
     private const int Port = 2181;
     private static readonly TimeSpan s_session = TimeSpan.FromSeconds(10);
@@ -67,7 +67,7 @@ internal sealed class NodeZookeeperClient(string? node, string address) : IWorkl
     private async Task<ZookeeperConnection> ConnectAsync()
     {
         using var deadline = new CancellationTokenSource(NodeNetwork.ConnectTimeout);
-        var stream = await NodeNetwork.ConnectAsync(node, address, Port, deadline.Token);
+        var stream = await NodeNetwork.ConnectAsync(node, await address(), Port, deadline.Token);
         return await ZookeeperConnection.OpenAsync(
             stream, null, s_session, NodeNetwork.CommandTimeout, TimeProvider.System, CancellationToken.None);
     }

@@ -31,13 +31,16 @@ internal sealed class PodFaults : IAsyncDisposable
         var (node, link) = await FindLinkAsync(uid);
         string[] limit = ["tbf", "rate", $"{kilobytesPerSecond}kbps", "burst", "16k", "latency", "200ms"];
         await RunAsync("nsenter", [node, "tc", "qdisc", "add", "dev", link, "root", .. limit]);
-        return new PodFaults(() => RunAsync("nsenter", node, "tc", "qdisc", "delete", "dev", link, "root"));
+        // The link of a pod that was deleted has gone with it.
+        const string Undo = "tc qdisc delete dev $0 root 2> /dev/null || ! ip link show $0 2> /dev/null";
+        return new PodFaults(() => RunAsync("nsenter", node, "sh", "-c", Undo, link));
     }
 
     /// <summary>The argument of nsenter for the pod's node, and the node's end of the pod's link.</summary>
     private static async Task<(string Node, string Link)> FindLinkAsync(string uid)
     {
-        var process = FindProcess(uid).ToString(CultureInfo.InvariantCulture);
+        // The sandbox of every pod runs this program.
+        var process = FindProcess(uid, "catatonit").ToString(CultureInfo.InvariantCulture);
         var own = await RunAsync("nsenter", "-t", process, "-n", "ip", "-o", "link", "show", "eth0");
         var number = own.Split("@if")[1].Split(':')[0];
         var node = $"--net=/run/netns/k8s-{NodeOf(process)}";

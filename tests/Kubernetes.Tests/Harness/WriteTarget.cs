@@ -54,7 +54,7 @@ internal sealed record WriteTarget(string Name, string[] HashTags, Func<string?,
     public static async Task<WriteTarget> ZookeeperAsync(CliProject project, string name)
     {
         var address = await project.AddressAsync(name);
-        return new WriteTarget(name, ["a"], node => new NodeZookeeperClient(node, address));
+        return new WriteTarget(name, ["a"], node => new NodeZookeeperClient(node, () => Task.FromResult(address)));
     }
 
     private static async Task<WriteTarget> RedisAsync(CliProject project, string name, int port, string[] hashTags)

@@ -27,6 +27,12 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
     public static string FilterFor(IEnumerable<TestResult> tests) =>
         string.Join('|', tests.Select(test => $"DisplayName={Special().Replace(test.Name, @"\$0")}"));
 
+    /// <summary>Runs the entry point of a test project that is built, and returns its exit code.</summary>
+    public static Task<int> RunProgramAsync(
+        string project, string[] arguments, Action<string> output, CancellationToken cancellationToken) =>
+        Child.RunAsync(
+            "env", [.. s_variables, DotNet.Program, AssemblyIn(project), .. arguments], output, cancellationToken);
+
     /// <summary>The names of the plan's tests in a suite.</summary>
     /// <exception cref="InvalidOperationException">The tests couldn't be listed.</exception>
     public async Task<IReadOnlyList<string>> ListAsync(Suite suite, CancellationToken cancellationToken)

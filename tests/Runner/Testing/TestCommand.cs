@@ -29,7 +29,10 @@ internal static class TestCommand
             Description = "Only tests that match, as in dotnet test. Without a name, it selects from all.",
         };
         var noLab = new Option<bool>("--no-lab") { Description = "Leave out the tests that need the lab." };
-        var command = new Command("test", "Run the project's own tests.") { names, filter, noLab };
+        var command = new Command("test", "Run the project's own tests.")
+        {
+            names, filter, noLab, WalkCommand.Create(console),
+        };
         command.SetAction(async (parsed, token) =>
         {
             var chosenNames = parsed.GetValue(names) ?? [];

@@ -43,6 +43,10 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
         return Create(filter, filter).Union(Unit);
     }
 
+    /// <summary>What <c>redisinfra test walk</c> needs: the lab, and the project with its harness.</summary>
+    public static TestPlan Walk(string root) =>
+        All.Without(Suite.Unit).Without(Suite.Redis) with { OnlyProjects = Suite.Lab.FindProjects(root) };
+
     /// <summary>The tests of both plans, each test once.</summary>
     public TestPlan Union(TestPlan other)
     {

@@ -1,0 +1,152 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Components;
+
+namespace Kubernetes.Tests.Walk;
+
+/// <summary>What became of a step.</summary>
+/// <param name="Action">Its action.</param>
+/// <param name="Mishap">Its mishap; null for none.</param>
+/// <param name="IsApplied">False if it was refused, has failed, or was left unfinished.</param>
+internal sealed record Outcome(string Action, string? Mishap, bool IsApplied);
+
+/// <summary>The life of one deployment in a walk: random steps, each followed by the same checks.</summary>
+internal sealed class Round(CliProject project, WalkLog log, string topology, Random random)
+{
+    private const string Eviction = "eviction", SlowLink = "slow link", Interruption = "interruption";
+    private const string Target = "--target", Replace = "--replace";
+
+    private static readonly string[] s_options =
+        [Target, Target, Replace, "--refresh", "--skip-preview", "--skip-preview --continue-on-error"];
+
+    /// <summary>What a recovery may run if the message names it. None of these gives up data.</summary>
+    private static readonly string[] s_remedies =
+        ["up --disable-integrity-checking", "cancel", "up --refresh", "refresh"];
+
+    private readonly Steps _steps = new(topology, project.Namespace, random);
+
+    /// <summary>The stack files that were applied. The last one is the last good file.</summary>
+    private readonly List<StackText> _history = [];
+
+    private WalkKeys _keys = null!;
+
+    public async Task DeployAsync()
+    {
+        await log.BeginAsync();
+        // This adds the salt of the passphrase, which each later file needs.
+        (await log.RunAsync($"redisinfra stack init {CliProject.Stack}")).Succeeded();
+        _history.Add(_steps.DrawFirst(new StackText(await File.ReadAllTextAsync(project.StackFile))));
+        log.Use(_history[0]);
+        (await log.RunAsync($"redisinfra {Step.Up} --skip-preview")).Succeeded();
+        log.Add("# Write some keys now. After each step, redisinfra status must be ok, with an empty preview.");
+        _keys = project.Own(new WalkKeys(project, topology));
+        await _keys.FillAsync(_steps.DatabasesOf(_history[0]));
+    }
+
+    /// <summary>Takes a step, and fails if the oracle doesn't hold afterwards.</summary>
+    /// <param name="isLast">Whether a stopped deployment must start, so that its keys can be read.</param>
+    public async Task<Outcome> StepAsync(bool isLast)
+    {
+        var good = _history[^1];
+        var pods = (await project.PodsAsync($"app.kubernetes.io/instance={Steps.Name}")).OrderBy(pod => pod.Name);
+        var servers = await project.PodsAsync(ServerLabels);
+        var step = isLast && Steps.IsStopped(good)
+            ? Steps.Start(good)
+            : _steps.Draw(_history, [.. servers.Select(pod => pod.Name).Order()]);
+        var mishap = random.Next(3) == 0 ? DrawMishap(step, hasPods: servers.Count > 0) : null;
+        var title = (step.Change == "" ? step.Command : step.Change) + (mishap is null ? "" : $", with {mishap}");
+        log.Add($"# {title}");
+        Timeline.Print($"  {title}");
+
+        log.Use(step.File);
+        var result = await RunAsync($"redisinfra {step.Command}", mishap, [.. pods]);
+        var isApplied = result.Exit == 0 && mishap != Target;
+        // A restricted change, such as a larger volume, can't be rolled back once it has begun.
+        var runsAgain = random.Next(2) == 0 || step.Kinds.HasFlag(ChangeKind.Refused) || step.Command != Step.Up;
+        if (!isApplied && mishap is not null && runsAgain)
+            isApplied = (await RunWithRemediesAsync(step.Command)).Exit == 0;
+        if (isApplied && step.File != good)
+            _history.Add(step.File);
+
+        await VerifyAsync(isHealing: mishap is Eviction or SlowLink or Interruption);
+        return new Outcome(step.Action, mishap, isApplied);
+    }
+
+    private string ServerLabels => topology == "zookeeper"
+        ? "app.kubernetes.io/component=server"
+        : "app.kubernetes.io/component=node";
+
+    /// <summary>The oracle. Its first sentence, that any step may be refused, needs no code.</summary>
+    private async Task VerifyAsync(bool isHealing)
+    {
+        var good = _history[^1];
+        log.Use(good);
+        (await RunWithRemediesAsync(Step.Up)).Succeeded();
+        if (!Steps.IsStopped(good))
+        {
+            await _keys.VerifyAsync();
+            await _keys.FillAsync(_steps.DatabasesOf(good));
+        }
+
+        (isHealing ? await project.WaitUntilHealthyAsync() : await project.RunAsync("status")).Succeeded();
+        (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+    }
+
+    private async Task<CliResult> RunWithRemediesAsync(string command)
+    {
+        var result = await log.RunAsync($"redisinfra {command}");
+        var remedy = s_remedies.FirstOrDefault(
+            words => result.Output.Contains($"redisinfra {words}") || result.Output.Contains($"pulumi {words}"));
+        if (result.Exit == 0 || remedy is null)
+            return result;
+
+        await log.RunAsync($"redisinfra {remedy} --yes");
+        return await log.RunAsync($"redisinfra {command}");
+    }
+
+    private string DrawMishap(Step step, bool hasPods)
+    {
+        List<string> mishaps = [Interruption, Interruption];
+        if (step.Command == Step.Up)
+            mishaps.AddRange(s_options);
+        if (hasPods)
+            mishaps.Add(SlowLink);
+
+        // docs/data-loss.md names what an eviction loses otherwise.
+        var keepsKeys = _steps.SurvivesEviction(_history[^1]) && _steps.SurvivesEviction(step.File);
+        if (hasPods && keepsKeys && !step.Kinds.HasFlag(ChangeKind.MovesData))
+            mishaps.AddRange([Eviction, Eviction]);
+        return _steps.Pick(mishaps);
+    }
+
+    private Task<CliResult> RunAsync(string line, string? mishap, IReadOnlyList<LivePod> pods) => mishap switch
+    {
+        null => log.RunAsync(line),
+        Target => log.RunAsync($"{line} {Target} '{DrawUrn()}' {_steps.Pick(["", "--target-dependents"])}"),
+        Replace => log.RunAsync($"{line} {Replace} '{DrawUrn()}' {_steps.Pick(["", "--skip-preview"])}"),
+        Interruption => log.RunAsync($"timeout -s {_steps.Pick(["INT", "KILL"])} {random.Next(2, 20)} {line}"),
+        Eviction => log.RunAsync($"(sleep {random.Next(15)}; {Evict(_steps.Pick(pods).Name)}) &\n{line}"),
+        SlowLink => RunWithSlowLinkAsync(line, _steps.Pick(pods)),
+        _ => log.RunAsync($"{line} {mishap}"),
+    };
+
+    private static string Evict(string pod) =>
+        $$$"""echo '{"apiVersion":"policy/v1","kind":"Eviction","metadata":{"name":"{{{pod}}}"}}'"""
+        + $" | kubectl create --raw /api/v1/namespaces/$NS/pods/{pod}/eviction -f -";
+
+    private async Task<CliResult> RunWithSlowLinkAsync(string line, LivePod pod)
+    {
+        const int KilobytesPerSecond = 20;
+        log.Add($"# During the next command, tc limits the link to {pod.Name} to {KilobytesPerSecond} kB/s.");
+        await using (await PodFaults.SlowLinkAsync(pod.Uid, KilobytesPerSecond))
+            return await log.RunAsync(line);
+    }
+
+    /// <summary>Draws a type first, because there are many Services and few workloads. Or all of that type.</summary>
+    private string DrawUrn()
+    {
+        var resources = JsonNode.Parse(File.ReadAllText(project.StateFile))!["checkpoint"]!["latest"]!["resources"]!;
+        var urnsByType = resources.AsArray().ToLookup(found => $"{found!["type"]}", found => $"{found!["urn"]}");
+        var type = _steps.Pick([.. urnsByType.Select(urns => urns.Key).Order(StringComparer.Ordinal)]);
+        return _steps.Pick([$"**{type}::**", _steps.Pick([.. urnsByType[type].Order(StringComparer.Ordinal)])]);
+    }
+}

@@ -1,0 +1,179 @@
+using RedisInfra.Components;
+
+namespace Kubernetes.Tests.Walk;
+
+/// <summary>One thing that a user does.</summary>
+/// <param name="Action">Its row in the summary.</param>
+/// <param name="Change">What differs in the stack file; "" for nothing.</param>
+/// <param name="File">The stack file with which the command runs.</param>
+/// <param name="Command">The words after <c>redisinfra</c>.</param>
+internal sealed record Step(string Action, string Change, StackText File, string Command = Step.Up)
+{
+    public const string Up = "up --yes";
+
+    /// <summary>What the change may do.</summary>
+    public ChangeKind Kinds { get; init; }
+}
+
+/// <summary>Draws the stack files and the commands for one deployment. It only depends on its random numbers.</summary>
+internal sealed class Steps(string topology, string @namespace, Random random)
+{
+    public const string Name = "orders";
+
+    /// <summary>Most settings are harmless, so a kind of change is drawn first, and then one of its settings.</summary>
+    private static readonly ChangeKind[] s_kinds =
+    [
+        ChangeKind.MovesData, ChangeKind.MovesData, ChangeKind.MovesData, ChangeKind.LosesData, ChangeKind.LosesData,
+        ChangeKind.Restart, ChangeKind.Restart, ChangeKind.Live, ChangeKind.Live, ChangeKind.Refused,
+        ChangeKind.Nothing,
+    ];
+
+    private static readonly string[] s_fixedAtFirst = ["storage", "engine", "workload", "replicasPerShard"];
+
+    private readonly IReadOnlyList<Setting> _settings = Setting.AllOf(topology);
+
+    /// <summary>The beginning of the paths of the servers' settings.</summary>
+    private string Servers => topology == "twemproxy" ? $"{Name}.{Setting.Pool}" : $"{Name}.";
+
+    /// <summary>Declares a small deployment, with the defaults of the settings that can't change later.</summary>
+    public StackText Smallest(StackText file)
+    {
+        const string Proxies = "proxy: { replicas: 1, resources: { cpu: 20m, memory: 64Mi } }";
+        const string AnyPlace = "placement: { faultTolerance: none }";
+        var own = topology switch
+        {
+            "standalone" => "",
+            "sentinel" => $"{AnyPlace}, {Proxies}, replicas: 1",
+            "twemproxy" => $"{AnyPlace}, {Proxies}, pools: {{ main: {{ shards: 2 }} }}",
+            _ => AnyPlace,
+        };
+        var memory = topology == "zookeeper" ? "256Mi" : "128Mi";
+        return file.With(Name, $"{{ topology: {topology}, clients: [{{ cidr: 10.250.0.0/24 }}], {own} }}")
+            .With($"{Servers}resources", $"{{ cpu: 20m, memory: {memory} }}");
+    }
+
+    /// <summary>A small deployment, with random values for the settings that can't change later.</summary>
+    public StackText DrawFirst(StackText file) => _settings
+        .Where(setting => s_fixedAtFirst.Contains(setting.Path.Replace(Setting.Pool, "")))
+        .Aggregate(Smallest(file), (drawn, setting) => With(drawn, setting, Pick(setting.Values)));
+
+    /// <param name="history">The stack files that were applied, the current one last.</param>
+    /// <param name="pods">The names of the deployment's pods.</param>
+    public Step Draw(IReadOnlyList<StackText> history, IReadOnlyList<string> pods)
+    {
+        var file = history[^1];
+        // Nearly everything is refused while a deployment is stopped.
+        if (IsStopped(file) && random.Next(3) > 0)
+            return Start(file);
+
+        Step? step = null;
+        while (step is null)
+        {
+            step = random.Next(20) switch
+            {
+                < 8 => Set("set a setting", file, OfOneKind()),
+                < 10 => Set("set a directive", file, _settings.Where(setting => setting.IsDirective)),
+                < 13 => Remove(file),
+                < 15 => GoBack(history),
+                < 18 => RunCommand(file, pods),
+                _ => BackUp(file),
+            };
+        }
+
+        return step;
+    }
+
+    public static Step Start(StackText file) => new("start", "remove stopped", file.With($"{Name}.stopped", null));
+
+    public static bool IsStopped(StackText file) => file.Find($"{Name}.stopped") == "true";
+
+    /// <summary>The number of databases that clients can select.</summary>
+    public int DatabasesOf(StackText file) =>
+        topology is "standalone" or "sentinel" ? int.Parse(file.Find($"{Name}.config.databases") ?? "16") : 1;
+
+    /// <summary>Whether a volume or another pod has the keys of a pod that is evicted.</summary>
+    public bool SurvivesEviction(StackText file)
+    {
+        var hasReplicas = topology switch
+        {
+            "standalone" => false,
+            "sentinel" => true,
+            "zookeeper" => Find("servers") != "1",
+            _ => Find("replicasPerShard") is not (null or "0"),
+        };
+        var savesNothing = Find("persistence.appendOnly") == "off" && Find("persistence.snapshots") == "false";
+        return hasReplicas || (Find("storage.ephemeral") is null && !savesNothing);
+
+        string? Find(string path) => file.Find(Servers + path);
+    }
+
+    public T Pick<T>(IReadOnlyList<T> items) => items[random.Next(items.Count)];
+
+    public StackText With(StackText file, Setting setting, string value) => file.With(
+        $"{Name}.{setting.Path}",
+        value.Replace("$NAMESPACE", @namespace).Replace("$RANDOM", $"r{random.NextInt64():x16}"));
+
+    private IEnumerable<Setting> OfOneKind()
+    {
+        var kind = Pick(s_kinds);
+        return _settings.Where(setting => !setting.IsDirective && setting.Kinds.HasFlag(kind));
+    }
+
+    private Step? Set(string action, StackText file, IEnumerable<Setting> settings)
+    {
+        var changes = (
+            from setting in settings
+            where setting.Group is null || file.Find($"{Name}.{setting.Group}") is not null
+            let values = setting.Values.Except([file.Find($"{Name}.{setting.Path}") ?? ""]).ToList()
+            where values.Count > 0
+            select (Setting: setting, Values: values)).ToList();
+        if (changes.Count == 0)
+            return null;
+
+        var (drawn, candidates) = Pick(changes);
+        var value = Pick(candidates);
+        return new(action, $"{drawn.Path}: {value}", With(file, drawn, value)) { Kinds = KindsWithin(drawn) };
+    }
+
+    private Step Remove(StackText file)
+    {
+        var present = _settings.Where(setting => file.Find($"{Name}.{setting.Path}") is not null);
+        var drawn = Pick(present.Where(setting => !setting.IsNeeded).ToList());
+        var action = drawn.IsDirective ? "remove a directive" : "remove a setting";
+        var without = file.With($"{Name}.{drawn.Path}", null);
+        return new(action, $"remove {drawn.Path}", without) { Kinds = KindsWithin(drawn) };
+    }
+
+    private ChangeKind KindsWithin(Setting group) => _settings
+        .Where(setting => setting.Path.StartsWith($"{group.Path}.", StringComparison.Ordinal))
+        .Aggregate(group.Kinds, (kinds, setting) => kinds | setting.Kinds);
+
+    private Step? GoBack(IReadOnlyList<StackText> history)
+    {
+        var earlier = Pick(history);
+        if (earlier == history[^1])
+            return null;
+        return new("go back", "go back to an earlier file", earlier) { Kinds = ChangeKind.MovesData };
+    }
+
+    private Step RunCommand(StackText file, IReadOnlyList<string> pods)
+    {
+        var pod = pods.Count == 0 ? "" : Pick(pods);
+        var command = Pick(
+        [
+            Step.Up, "refresh --yes", "events", "top --load-time 1s", $"restart {Name} --yes",
+            $"restart {Name} {pod} --yes", $"switchover {Name} {pod} --yes",
+        ]);
+        return new(command.Split(' ')[0], "", file, command);
+    }
+
+    private Step? BackUp(StackText file)
+    {
+        if (file.Find($"{Name}.backups") is null)
+            return Set("set a setting", file, _settings.Where(setting => setting.Path == "backups"));
+
+        var name = topology == "twemproxy" ? $"{Name}-main" : Name;
+        var command = Pick(["backup run", "backup run", "backup verify", $"restore {name} --backup latest --yes"]);
+        return new(command.Split(' ')[0], "", file, command);
+    }
+}
