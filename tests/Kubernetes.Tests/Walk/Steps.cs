@@ -135,10 +135,14 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         return new(action, $"{drawn.Path}: {value}", With(file, drawn, value)) { Kinds = KindsWithin(drawn) };
     }
 
-    private Step Remove(StackText file)
+    private Step? Remove(StackText file)
     {
         var present = _settings.Where(setting => file.Find($"{Name}.{setting.Path}") is not null);
-        var drawn = Pick(present.Where(setting => !setting.IsNeeded).ToList());
+        var removable = present.Where(setting => !setting.IsNeeded).ToList();
+        if (removable.Count == 0)
+            return null;
+
+        var drawn = Pick(removable);
         var action = drawn.IsDirective ? "remove a directive" : "remove a setting";
         var without = file.With($"{Name}.{drawn.Path}", null);
         return new(action, $"remove {drawn.Path}", without) { Kinds = KindsWithin(drawn) };
