@@ -73,7 +73,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
 
     private string ServerLabels => topology == "zookeeper"
         ? "app.kubernetes.io/component=server"
-        : "app.kubernetes.io/component=node";
+        : CliProject.MemberLabels(Steps.Name);
 
     /// <summary>The oracle. Its first sentence, that any step may be refused, needs no code.</summary>
     private async Task VerifyAsync(bool isHealing)
