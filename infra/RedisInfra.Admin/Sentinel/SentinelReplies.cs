@@ -54,9 +54,11 @@ internal static class SentinelReplies
     {
         var fields = entry.ToFields();
         var hasPriority = int.TryParse(fields.GetValueOrDefault("slave-priority"), out var priority);
+        var hasSilence = long.TryParse(fields.GetValueOrDefault("last-ok-ping-reply"), out var silenceMs);
         return new KnownInstance(Endpoint(fields), fields.GetValueOrDefault("runid", ""), Flags(fields))
         {
             Priority = hasPriority ? priority : DefaultPriority,
+            Silence = TimeSpan.FromMilliseconds(hasSilence ? silenceMs : 0),
         };
     }
 }

@@ -67,7 +67,7 @@ public static class SentinelErrors
 
     public static readonly DiagnosticDescriptor NoQuorum = new(
         "RI3511",
-        Text: "A Sentinel reports that it can't reach the quorum or the majority.",
+        Text: "A Sentinel can't reach the quorum or the majority.",
         Cause: "No failover can start.",
         Remedy: "Start the Sentinels that don't run. If all run, check which users may run PUBLISH at the "
             + "Sentinels, and see docs/runbooks/delete-data.md#reset-a-sentinel.");

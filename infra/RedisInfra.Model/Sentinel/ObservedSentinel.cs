@@ -50,6 +50,9 @@ public sealed record KnownInstance(string Endpoint, string Id, ImmutableArray<st
     /// <summary>A replica's priority, as last reported to that Sentinel.</summary>
     public int Priority { get; init; } = 100;
 
+    /// <summary>The time since the instance last answered a ping of that Sentinel, which sends one a second.</summary>
+    public TimeSpan Silence { get; init; }
+
     /// <summary>Whether that Sentinel considers it down.</summary>
     public bool IsDown => Flags.Contains("s_down") || Flags.Contains("o_down");
 }

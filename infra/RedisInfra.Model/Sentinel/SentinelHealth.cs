@@ -9,6 +9,9 @@ public static class SentinelHealth
 {
     private const int MinSentinels = 3;
 
+    /// <summary>A peer that is silent for longer has left a ping unanswered for a whole second.</summary>
+    private static readonly TimeSpan s_maxSilence = TimeSpan.FromSeconds(2);
+
     /// <summary>Lists all findings, warnings included; empty if there are none.</summary>
     public static ImmutableArray<Diagnostic> Check(ObservedSet set) =>
     [
@@ -59,6 +62,14 @@ public static class SentinelHealth
                 remedy: "Start the Sentinels that don't run. If all run, this one knows others that don't exist: check "
                     + $"which users may run PUBLISH at the Sentinels. {DestructiveAdvice.ResetSentinels()}.");
         }
+        else if (!HearsEnoughPeers(sentinel))
+        {
+            yield return SentinelErrors.NoQuorum.At(
+                Name(sentinel),
+                "Too few of the other Sentinels answer this Sentinel's pings.",
+                remedy: "If they have just restarted, wait 15 s, until it connects to their new addresses. Otherwise, "
+                    + "check their pods and the network.");
+        }
         var wrong = sentinel.MasterFlags.Where(flag => flag is not "master").ToList();
         if (wrong.Count > 0)
         {
@@ -75,6 +86,18 @@ public static class SentinelHealth
                 $"This Sentinel doesn't know the Sentinel {other.Endpoint}.",
                 cause: "Sentinels find each other through the master, and only vote with those that they know.");
         }
+    }
+
+    /// <summary>
+    /// CKQUORUM counts a silent peer until down-after-milliseconds have passed. But after a peer's pod was replaced, a
+    /// Sentinel may dial the old address for 15 s, so CKQUORUM can pass just after a rollout and fail moments later.
+    /// </summary>
+    private static bool HearsEnoughPeers(ObservedSentinel sentinel)
+    {
+        var voters = 1 + sentinel.Sentinels.Length;
+        var silent = sentinel.Sentinels.Count(peer => peer.Silence > s_maxSilence);
+        var needed = Math.Max(sentinel.Quorum, (voters / 2) + 1);
+        return silent == 0 || voters - silent >= needed;
     }
 
     private static IEnumerable<Diagnostic> Agreement(ObservedSet set)

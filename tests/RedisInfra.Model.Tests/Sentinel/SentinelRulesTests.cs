@@ -60,6 +60,21 @@ public class SentinelRulesTests
         Assert.Equal(["RI3511"], Codes(SentinelHealth.Check(set)));
     }
 
+    [Theory]
+    [InlineData(1, 1, false)]
+    [InlineData(1, 4, false)]
+    [InlineData(3, 4, true)]
+    public void Check_PeersAreSilentButNotYetDown_FindsNoQuorumIfTooFewAnswer(
+        int firstSeconds, int secondSeconds, bool lacksQuorum)
+    {
+        var first = Known(1) with { Silence = TimeSpan.FromSeconds(firstSeconds) };
+        var second = Known(2) with { Silence = TimeSpan.FromSeconds(secondSeconds) };
+        var restartedFirst = Sentinel(0) with { Sentinels = [first, second] };
+        var set = Set() with { Sentinels = [restartedFirst, Sentinel(1), Sentinel(2)] };
+
+        Assert.Equal(lacksQuorum ? ["RI3511"] : [], Codes(SentinelHealth.Check(set)));
+    }
+
     [Fact]
     public void Check_AReplicaHasNoLink_SaysSo()
     {
