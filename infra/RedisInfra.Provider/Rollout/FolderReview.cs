@@ -97,8 +97,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
 
         var waiting = observation.Answers.Where(answer => answer.Folders.Any(folder => !folder.IsAccepted));
         await Concurrently.ForEachAsync(waiting, answer => environment.TryAsync(
-            Timeouts.Read, deadline => client.RefreshPodAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", deadline),
-            cancellationToken));
+            Timeouts.Read, deadline => client.RefreshPodAsync(answer.Pod.Name(), deadline), cancellationToken));
     }
 
     /// <summary>Null also for a damaged or edited Secret, which is rebuilt from what the folders say.</summary>

@@ -148,7 +148,7 @@ internal sealed class CredentialRotation(
             async cancellationToken =>
             {
                 if (call is AgentCall.Reload)
-                    await client.RefreshPodAsync(pod.Name(), $"{environment.Time.GetTimestamp()}", cancellationToken);
+                    await client.RefreshPodAsync(pod.Name(), cancellationToken);
                 return await client.AskAgentAsync(pod, call, cancellationToken);
             },
             why =>

@@ -11,6 +11,9 @@ internal static class DeploymentLabels
 {
     public const string Name = "redisinfra.io/deployment";
 
+    /// <summary>Selects the objects of all deployments.</summary>
+    public const string AnyDeployment = "app.kubernetes.io/managed-by=redisinfra";
+
     private const string Namespace = "redisinfra.io/deployment-namespace";
 
     public static string Selector(KubernetesSettings settings) =>

@@ -66,14 +66,10 @@ internal static class PodCalls
     /// <summary>
     /// Makes the kubelet write the current content of Secrets into a pod now, instead of within two minutes.
     /// </summary>
-    /// <param name="mark">
-    /// A string that is different each time. It is written to an annotation, because any change of the pod makes the
-    /// kubelet refresh its volumes.
-    /// </param>
-    public static Task RefreshPodAsync(
-        this IKubeClient client, string pod, string mark, CancellationToken cancellationToken)
+    public static Task RefreshPodAsync(this IKubeClient client, string pod, CancellationToken cancellationToken)
     {
-        var patch = MergePatch.Annotations(new JsonObject { ["redisinfra.io/refreshed"] = mark });
+        // Any change of a pod makes the kubelet refresh its volumes.
+        var patch = MergePatch.Annotations(new JsonObject { ["redisinfra.io/refreshed"] = $"{Guid.NewGuid():N}" });
         return client.PatchIfExistsAsync(Kinds.Pod, null, pod, patch, null, cancellationToken);
     }
 
