@@ -16,7 +16,13 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
     private const string Target = "--target", Replace = "--replace";
 
     private static readonly string[] s_options =
-        [Target, Target, Replace, "--refresh", "--skip-preview", "--skip-preview --continue-on-error"];
+    [
+        Target, Target, Target, Replace, Replace, "--refresh", "--skip-preview", "--skip-preview --continue-on-error",
+    ];
+
+    private static readonly string[] s_withTarget = ["", "--target-dependents", "--skip-preview"];
+
+    private static readonly string[] s_workloads = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 
     /// <summary>What a recovery may run if the message names it. None of these gives up data.</summary>
     private static readonly string[] s_remedies =
@@ -52,7 +58,9 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         var step = isLast && Steps.IsStopped(good)
             ? Steps.Start(good)
             : _steps.Draw(_history, [.. servers.Select(pod => pod.Name).Order()]);
-        var mishap = random.Next(3) == 0 ? DrawMishap(step, hasPods: servers.Count > 0) : null;
+        // That is about one step in three.
+        var hasMishap = random.NextDouble() < (step.IsRisky ? 0.6 : 0.2);
+        var mishap = hasMishap ? DrawMishap(step, hasPods: servers.Count > 0) : null;
         var title = (step.Change == "" ? step.Command : step.Change) + (mishap is null ? "" : $", with {mishap}");
         log.Add($"# {title}");
         Timeline.Print($"  {title}");
@@ -67,6 +75,10 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         if (isApplied && step.File != good)
             _history.Add(step.File);
 
+        var wasPlainUp = isApplied && mishap is null && step.Command == Step.Up;
+        log.Use(_history[^1]);
+        if (!wasPlainUp)
+            (await RunWithRemediesAsync(Step.Up)).Succeeded();
         await VerifyAsync(isHealing: mishap is Eviction or SlowLink or Interruption);
         return new Outcome(step.Action, mishap, isApplied);
     }
@@ -75,12 +87,10 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         ? "app.kubernetes.io/component=server"
         : CliProject.MemberLabels(Steps.Name);
 
-    /// <summary>The oracle. Its first sentence, that any step may be refused, needs no code.</summary>
+    /// <summary>What must hold after a plain up of the last good file.</summary>
     private async Task VerifyAsync(bool isHealing)
     {
         var good = _history[^1];
-        log.Use(good);
-        (await RunWithRemediesAsync(Step.Up)).Succeeded();
         if (!Steps.IsStopped(good))
         {
             await _keys.VerifyAsync();
@@ -121,7 +131,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
     private Task<CliResult> RunAsync(string line, string? mishap, IReadOnlyList<LivePod> pods) => mishap switch
     {
         null => log.RunAsync(line),
-        Target => log.RunAsync($"{line} {Target} '{DrawUrn()}' {_steps.Pick(["", "--target-dependents"])}"),
+        Target => log.RunAsync($"{line} {Target} '{DrawUrn()}' {_steps.Pick(s_withTarget)}"),
         Replace => log.RunAsync($"{line} {Replace} '{DrawUrn()}' {_steps.Pick(["", "--skip-preview"])}"),
         Interruption => log.RunAsync($"timeout -s {_steps.Pick(["INT", "KILL"])} {random.Next(2, 20)} {line}"),
         Eviction => log.RunAsync($"(sleep {random.Next(15)}; {Evict(_steps.Pick(pods).Name)}) &\n{line}"),
@@ -141,12 +151,13 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
             return await log.RunAsync(line);
     }
 
-    /// <summary>Draws a type first, because there are many Services and few workloads. Or all of that type.</summary>
+    /// <summary>Draws a type, half of the time that of a workload, and then one or all of its resources.</summary>
     private string DrawUrn()
     {
         var resources = JsonNode.Parse(File.ReadAllText(project.StateFile))!["checkpoint"]!["latest"]!["resources"]!;
         var urnsByType = resources.AsArray().ToLookup(found => $"{found!["type"]}", found => $"{found!["urn"]}");
-        var type = _steps.Pick([.. urnsByType.Select(urns => urns.Key).Order(StringComparer.Ordinal)]);
+        var types = urnsByType.Select(urns => urns.Key).Order(StringComparer.Ordinal).ToList();
+        var type = _steps.Pick(random.Next(2) == 0 ? types : [.. types.Intersect(s_workloads)]);
         return _steps.Pick([$"**{type}::**", _steps.Pick([.. urnsByType[type].Order(StringComparer.Ordinal)])]);
     }
 }

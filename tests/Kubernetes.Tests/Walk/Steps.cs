@@ -10,9 +10,13 @@ namespace Kubernetes.Tests.Walk;
 internal sealed record Step(string Action, string Change, StackText File, string Command = Step.Up)
 {
     public const string Up = "up --yes";
+    public const string Scale = "scale";
 
     /// <summary>What the change may do.</summary>
     public ChangeKind Kinds { get; init; }
+
+    /// <summary>Whether keys or pods with keys may move, so that a mishap can do the most harm.</summary>
+    public bool IsRisky => Action == Scale || (Kinds & (ChangeKind.MovesData | ChangeKind.LosesData)) != 0;
 }
 
 /// <summary>Draws the stack files and the commands for one deployment. It only depends on its random numbers.</summary>
@@ -23,12 +27,14 @@ internal sealed class Steps(string topology, string @namespace, Random random)
     /// <summary>Most settings are harmless, so a kind of change is drawn first, and then one of its settings.</summary>
     private static readonly ChangeKind[] s_kinds =
     [
-        ChangeKind.MovesData, ChangeKind.MovesData, ChangeKind.MovesData, ChangeKind.LosesData, ChangeKind.LosesData,
-        ChangeKind.Restart, ChangeKind.Restart, ChangeKind.Live, ChangeKind.Live, ChangeKind.Refused,
-        ChangeKind.Nothing,
+        ChangeKind.MovesData, ChangeKind.LosesData, ChangeKind.LosesData, ChangeKind.Restart, ChangeKind.Restart,
+        ChangeKind.Live, ChangeKind.Live, ChangeKind.Refused, ChangeKind.Nothing,
     ];
 
-    private static readonly string[] s_fixedAtFirst = ["storage", "engine", "workload", "replicasPerShard"];
+    private static readonly string[] s_counts = ["shards", "replicasPerShard", "replicas", "sentinels", "servers"];
+
+    /// <summary>The settings that can't change later, and the shards, so that a scale-in can come first.</summary>
+    private static readonly string[] s_drawnAtFirst = ["storage", "engine", "workload", "replicasPerShard", "shards"];
 
     private readonly IReadOnlyList<Setting> _settings = Setting.AllOf(topology);
 
@@ -52,9 +58,7 @@ internal sealed class Steps(string topology, string @namespace, Random random)
             .With($"{Servers}resources", $"{{ cpu: 20m, memory: {memory} }}");
     }
 
-    /// <summary>A small deployment, with random values for the settings that can't change later.</summary>
-    public StackText DrawFirst(StackText file) => _settings
-        .Where(setting => s_fixedAtFirst.Contains(setting.Path.Replace(Setting.Pool, "")))
+    public StackText DrawFirst(StackText file) => Named(s_drawnAtFirst)
         .Aggregate(Smallest(file), (drawn, setting) => With(drawn, setting, Pick(setting.Values)));
 
     /// <param name="history">The stack files that were applied, the current one last.</param>
@@ -71,8 +75,9 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         {
             step = random.Next(20) switch
             {
-                < 8 => Set("set a setting", file, OfOneKind()),
-                < 10 => Set("set a directive", file, _settings.Where(setting => setting.IsDirective)),
+                < 4 => Set(Step.Scale, file, Named(s_counts)),
+                < 9 => Set("set a setting", file, OfOneKind()),
+                < 11 => Set("set a directive", file, _settings.Where(setting => setting.IsDirective)),
                 < 13 => Remove(file),
                 < 15 => GoBack(history),
                 < 18 => RunCommand(file, pods),
@@ -112,6 +117,9 @@ internal sealed class Steps(string topology, string @namespace, Random random)
     public StackText With(StackText file, Setting setting, string value) => file.With(
         $"{Name}.{setting.Path}",
         value.Replace("$NAMESPACE", @namespace).Replace("$RANDOM", $"r{random.NextInt64():x16}"));
+
+    private IEnumerable<Setting> Named(params string[] names) =>
+        _settings.Where(setting => names.Contains(setting.Path.Replace(Setting.Pool, "")));
 
     private IEnumerable<Setting> OfOneKind()
     {
@@ -174,7 +182,7 @@ internal sealed class Steps(string topology, string @namespace, Random random)
     private Step? BackUp(StackText file)
     {
         if (file.Find($"{Name}.backups") is null)
-            return Set("set a setting", file, _settings.Where(setting => setting.Path == "backups"));
+            return Set("set a setting", file, Named("backups"));
 
         var name = topology == "twemproxy" ? $"{Name}-main" : Name;
         var command = Pick(["backup run", "backup run", "backup verify", $"restore {name} --backup latest --yes"]);
