@@ -101,6 +101,18 @@ public sealed class TransformGuardTests
     }
 
     [Fact]
+    public async Task Template_FilesWereSkipped_MountsTheSecretsThatExist()
+    {
+        var mocks = new ChangedOutputs("redisinfra:index:PodFiles", outputs => outputs.SetItem("version", "old"));
+
+        await RunAsync(mocks, () => { _ = new RedisStandalone("cache", new()); });
+
+        var set = JsonSerializer.Serialize(mocks.Inner.Requests.Single(item => item.Type == StatefulSet).Inputs);
+        Assert.Contains("\"cache-agent-old\"", set);
+        Assert.Contains("\"cache-config-old\"", set);
+    }
+
+    [Fact]
     public async Task DeletedWith_FinalBackupIsNeeded_IsRefused()
     {
         var refusal = await Assert.ThrowsAnyAsync<Exception>(
