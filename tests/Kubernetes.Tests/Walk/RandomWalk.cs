@@ -18,8 +18,8 @@ internal sealed class RandomWalk(TimeSpan duration)
         for (; Timeline.Now < _end; seed++)
             await WalkAsync(seed, topology == "" ? all[seed % all.Count].Word : topology);
 
-        PrintCounts("action", outcome => outcome.Action);
-        PrintCounts("mishap", outcome => outcome.Mishap ?? "none");
+        PrintCounts("action", outcome => [outcome.Action]);
+        PrintCounts("mishap", outcome => outcome.Mishaps.Distinct().DefaultIfEmpty("none"));
         var applied = _outcomes.Count(outcome => outcome.IsApplied);
         if (_outcomes.Count >= StepsPerRound && applied < _outcomes.Count / 2)
             _failures.Add("Most steps weren't applied, so the walk has shown little.");
@@ -56,10 +56,11 @@ internal sealed class RandomWalk(TimeSpan duration)
         }
     }
 
-    private void PrintCounts(string title, Func<Outcome, string> rowOf)
+    private void PrintCounts(string title, Func<Outcome, IEnumerable<string>> rowsOf)
     {
         Console.WriteLine($"\n{title,-36} applied  refused or unfinished");
-        foreach (var row in _outcomes.GroupBy(rowOf).OrderBy(row => row.Key, StringComparer.Ordinal))
+        var rows = from outcome in _outcomes from row in rowsOf(outcome) group outcome by row;
+        foreach (var row in rows.OrderBy(row => row.Key, StringComparer.Ordinal))
         {
             var applied = row.Count(outcome => outcome.IsApplied);
             Console.WriteLine($"{row.Key,-36} {applied,7}  {row.Count() - applied,7}");

@@ -5,15 +5,17 @@ namespace Kubernetes.Tests.Walk;
 
 /// <summary>What became of a step.</summary>
 /// <param name="Action">Its action.</param>
-/// <param name="Mishap">Its mishap; null for none.</param>
+/// <param name="Mishaps">Its mishaps, in their order.</param>
 /// <param name="IsApplied">False if it was refused, has failed, or was left unfinished.</param>
-internal sealed record Outcome(string Action, string? Mishap, bool IsApplied);
+internal sealed record Outcome(string Action, IReadOnlyList<string> Mishaps, bool IsApplied);
 
 /// <summary>The life of one deployment in a walk: random steps, each followed by the same checks.</summary>
 internal sealed class Round(CliProject project, WalkLog log, string topology, Random random)
 {
     private const string Eviction = "eviction", SlowLink = "slow link", Interruption = "interruption";
     private const string Target = "--target", Replace = "--replace";
+    private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
+    private const int MaxMishaps = 3;
 
     private static readonly string[] s_options =
     [
@@ -21,8 +23,6 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
     ];
 
     private static readonly string[] s_withTarget = ["", "--target-dependents", "--skip-preview"];
-
-    private static readonly string[] s_workloads = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 
     /// <summary>What a recovery may run if the message names it. None of these gives up data.</summary>
     private static readonly string[] s_remedies =
@@ -53,39 +53,62 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
     public async Task<Outcome> StepAsync(bool isLast)
     {
         var good = _history[^1];
-        var pods = (await project.PodsAsync($"app.kubernetes.io/instance={Steps.Name}")).OrderBy(pod => pod.Name);
-        var servers = await project.PodsAsync(ServerLabels);
-        var step = isLast && Steps.IsStopped(good)
-            ? Steps.Start(good)
-            : _steps.Draw(_history, [.. servers.Select(pod => pod.Name).Order()]);
-        // That is about one step in three.
-        var hasMishap = random.NextDouble() < (step.IsRisky ? 0.6 : 0.2);
-        var mishap = hasMishap ? DrawMishap(step, hasPods: servers.Count > 0) : null;
-        var title = (step.Change == "" ? step.Command : step.Change) + (mishap is null ? "" : $", with {mishap}");
-        log.Add($"# {title}");
-        Timeline.Print($"  {title}");
-
+        var step = isLast && Steps.IsStopped(good) ? Steps.Start(good) : _steps.Draw(_history, await ServersAsync());
+        Announce(step.Change == "" ? step.Command : step.Change);
         log.Use(step.File);
-        var result = await RunAsync($"redisinfra {step.Command}", mishap, [.. pods]);
-        var isApplied = result.Exit == 0 && mishap != Target;
-        // A restricted change, such as a larger volume, can't be rolled back once it has begun.
-        var runsAgain = random.Next(2) == 0 || step.Kinds.HasFlag(ChangeKind.Refused) || step.Command != Step.Up;
-        if (!isApplied && mishap is not null && runsAgain)
-            isApplied = (await RunWithRemediesAsync(step.Command)).Exit == 0;
-        if (isApplied && step.File != good)
+
+        // That is about one step in three.
+        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.6 : 0.2);
+        var outcome = hasMishaps
+            ? await RunWithMishapsAsync(step)
+            : new Outcome(step.Action, [], IsApplied: (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0);
+        if (outcome.IsApplied && step.File != good)
             _history.Add(step.File);
 
-        var wasPlainUp = isApplied && mishap is null && step.Command == Step.Up;
+        var wasPlainUp = outcome.IsApplied && !hasMishaps && step.Command == Step.Up;
         log.Use(_history[^1]);
         if (!wasPlainUp)
             (await RunWithRemediesAsync(Step.Up)).Succeeded();
-        await VerifyAsync(isHealing: mishap is Eviction or SlowLink or Interruption);
-        return new Outcome(step.Action, mishap, isApplied);
+        await VerifyAsync(isHealing: outcome.Mishaps.Any(mishap => mishap is Eviction or SlowLink or Interruption));
+        return outcome;
     }
 
-    private string ServerLabels => topology == "zookeeper"
-        ? "app.kubernetes.io/component=server"
-        : CliProject.MemberLabels(Steps.Name);
+    /// <summary>People whose update is stuck try one thing after the other, so a mishap may follow a mishap.</summary>
+    private async Task<Outcome> RunWithMishapsAsync(Step step)
+    {
+        List<string> mishaps = [];
+        bool isApplied;
+        do
+        {
+            var pods = await project.PodsAsync($"app.kubernetes.io/instance={Steps.Name}");
+            var mishap = DrawMishap(step, hasPods: pods.Count > 0);
+            mishaps.Add(mishap);
+            Announce($"  with {mishap}");
+            var result = await RunAsync($"redisinfra {step.Command}", mishap, [.. pods.OrderBy(pod => pod.Name)]);
+            isApplied = result.Exit == 0 && mishap != Target;
+        }
+        while (!isApplied && mishaps.Count < MaxMishaps && random.Next(4) > 0);
+
+        // A restricted change, such as a larger volume, can't be rolled back once it has begun.
+        var runsAgain = random.Next(2) == 0 || step.Kinds.HasFlag(ChangeKind.Refused) || step.Command != Step.Up;
+        if (!isApplied && runsAgain)
+            isApplied = (await RunWithRemediesAsync(step.Command)).Exit == 0;
+        return new Outcome(step.Action, mishaps, isApplied);
+    }
+
+    private void Announce(string title)
+    {
+        log.Add($"# {title}");
+        Timeline.Print($"  {title}");
+    }
+
+    private async Task<List<string>> ServersAsync()
+    {
+        var labels = topology == "zookeeper"
+            ? "app.kubernetes.io/component=server"
+            : CliProject.MemberLabels(Steps.Name);
+        return [.. (await project.PodsAsync(labels)).Select(pod => pod.Name).Order()];
+    }
 
     /// <summary>What must hold after a plain up of the last good file.</summary>
     private async Task VerifyAsync(bool isHealing)
@@ -128,9 +151,8 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         return _steps.Pick(mishaps);
     }
 
-    private Task<CliResult> RunAsync(string line, string? mishap, IReadOnlyList<LivePod> pods) => mishap switch
+    private Task<CliResult> RunAsync(string line, string mishap, IReadOnlyList<LivePod> pods) => mishap switch
     {
-        null => log.RunAsync(line),
         Target => log.RunAsync($"{line} {Target} '{DrawUrn()}' {_steps.Pick(s_withTarget)}"),
         Replace => log.RunAsync($"{line} {Replace} '{DrawUrn()}' {_steps.Pick(["", "--skip-preview"])}"),
         Interruption => log.RunAsync($"timeout -s {_steps.Pick(["INT", "KILL"])} {random.Next(2, 20)} {line}"),
@@ -151,13 +173,13 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
             return await log.RunAsync(line);
     }
 
-    /// <summary>Draws a type, half of the time that of a workload, and then one or all of its resources.</summary>
+    /// <summary>Draws a type, half of the time StatefulSet, and then one or all of its resources.</summary>
     private string DrawUrn()
     {
         var resources = JsonNode.Parse(File.ReadAllText(project.StateFile))!["checkpoint"]!["latest"]!["resources"]!;
         var urnsByType = resources.AsArray().ToLookup(found => $"{found!["type"]}", found => $"{found!["urn"]}");
         var types = urnsByType.Select(urns => urns.Key).Order(StringComparer.Ordinal).ToList();
-        var type = _steps.Pick(random.Next(2) == 0 ? types : [.. types.Intersect(s_workloads)]);
+        var type = types.Contains(StatefulSet) && random.Next(2) == 0 ? StatefulSet : _steps.Pick(types);
         return _steps.Pick([$"**{type}::**", _steps.Pick([.. urnsByType[type].Order(StringComparer.Ordinal)])]);
     }
 }

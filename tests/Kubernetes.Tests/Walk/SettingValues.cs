@@ -33,7 +33,8 @@ internal static class SettingValues
 
     private static readonly (string Pattern, string[] Values)[] s_storageAndBackups =
     [
-        ("storage", [Pvcs, Nfs, Ephemeral]),
+        // Only on ephemeral storage does every pod that is deleted by mistake lose its keys.
+        ("storage", [Ephemeral, Ephemeral, Pvcs, Nfs]),
         ("logStorage", [Pvcs]),
         ("*.claims.size", ["100Mi", "200Mi", "300Mi"]),
         ("*.claims.storageClass", ["lab", "lab-movable"]),
