@@ -94,7 +94,7 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
             : $"{pod} doesn't answer, or is neither a master that serves nor a replica that may be promoted";
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name,
-            $"{problem}. Masters: {masters}.",
+            $"{problem}. Only a Redis Cluster and a Sentinel set can switch over. Their masters here: {masters}.",
             remedy: "Name the replica to promote, or the master to relieve. `redisinfra status` shows the roles."));
     }
 
