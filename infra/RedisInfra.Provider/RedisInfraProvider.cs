@@ -37,7 +37,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     {
         var log = new EngineLog(engine);
         _guard = new IdentityGuard(environment, log);
-        environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync, Declared = new() };
+        environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync };
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [
@@ -103,7 +103,10 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
 
         var response = await ResourceFor(request.Type).CheckAsync(request, cancellationToken);
         response.Inputs = StateFormat.Stamp(response.Inputs!);
-        _environment.Declared.Add(request.Urn, request.Type, PropertyBag.Empty.AddRange(response.Inputs));
+        var inputs = PropertyBag.Empty.AddRange(response.Inputs);
+        _environment.Declared.Add(request.Urn, request.Type, inputs);
+        if (!isNew && LimitedUpdate.Check(request, inputs, _environment.Declared) is { } skipsChecks)
+            response.Failures = [new CheckFailure("", $"{skipsChecks}")];
         return response;
     }
 

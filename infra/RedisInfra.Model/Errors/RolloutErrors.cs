@@ -28,8 +28,8 @@ public static class RolloutErrors
 
     public static readonly DiagnosticDescriptor NotReleased = new(
         "RI4673",
-        Text: "Pulumi would remove pods with data that weren't drained, while their deployment or pool isn't being "
-            + "removed. The pods keep running.",
+        Text: "Pulumi would change a deployment without its checks, or remove pods with data that weren't drained. "
+            + "The pods keep running.",
         Cause: "An option has let Pulumi skip a step, or go on after a step had failed.",
         Remedy: "Run `redisinfra up` without such options. It drains and removes the pods, or adopts them if you "
             + "declare them again. If Pulumi then reports an integrity error, run `pulumi state repair` first, which "

@@ -16,7 +16,7 @@ internal sealed record ProviderEnvironment(
     public PlanFile PlanFile { get; init; } = new();
 
     /// <summary>The resources that the program of this run has declared so far.</summary>
-    public DeclaredResources Declared { get; init; } = new();
+    public DeclaredResources Declared { get; } = new();
 
     /// <summary>Whether an uneven fill causes no update, also with a balance by bytes.</summary>
     public bool IgnoresFill { get; init; }

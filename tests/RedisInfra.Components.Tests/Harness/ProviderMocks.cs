@@ -80,6 +80,9 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
     {
         var urn = UrnOf(args);
         var old = stack.State.GetValueOrDefault(KeyOf(args));
+        if (stack.Target is not null && args.Type != $"redisinfra:index:{stack.Target}")
+            return old?.Outputs ?? [];
+
         var check = await provider.Check(new(urn, old?.Inputs ?? [], ToBag(args.Inputs), []), default);
         if (check.Failures is [_, ..] failures)
             throw new RunException(string.Join('\n', failures.Select(failure => failure.Reason)));

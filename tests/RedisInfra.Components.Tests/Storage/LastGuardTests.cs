@@ -132,6 +132,23 @@ public sealed class LastGuardTests
     }
 
     [Theory]
+    [InlineData("cluster", "Topology", "replicasPerShard: 2")]
+    [InlineData("twemproxy", "Drain", "shards: 2")]
+    [InlineData("sentinel", "Credentials", "maxMemoryPolicy: allkeys-lru")]
+    [InlineData("standalone", "Volumes", "storage: { claims: { size: 16Gi } }")]
+    public async Task Preview_TargetChangesAResourceWithoutTheChecks_IsRefused(
+        string topology, string target, string change)
+    {
+        var stack = await FakeStack.DeployAsync(topology);
+        stack.Target = target;
+
+        await stack.UpAsync();
+        var refusal = await Assert.ThrowsAnyAsync<Exception>(() => stack.PreviewAsync(change));
+
+        refusal.Message.Says("RI4673 ", "--target-dependents");
+    }
+
+    [Theory]
     [MemberData(nameof(Topologies))]
     public async Task Destroy_ServersDoNotAnswer_LeavesNoPodAndNoPvc(string topology)
     {

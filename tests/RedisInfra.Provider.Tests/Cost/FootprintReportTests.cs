@@ -70,7 +70,8 @@ public sealed class FootprintReportTests
     private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> declared)
     {
-        var response = await _cluster.Provider(_engine).Check(new CheckRequest(s_urn, old, declared, []), default);
+        var provider = _cluster.ProviderAfterPreflight(_engine);
+        var response = await provider.Check(new CheckRequest(s_urn, old, declared, []), default);
         Assert.Empty(response.Failures ?? []);
         return response.Inputs!.ToImmutableDictionary();
     }
