@@ -8,6 +8,8 @@ public sealed class WalkSettingsTests
 {
     private const string Images = """{ "twemproxy": "registry.example/twemproxy:0.5.0" }""";
 
+    private static readonly StackText s_empty = new("config: { 'redis-infra:redis': {} }");
+
     public static TheoryData<string> Topologies => [.. Topology.All.Select(topology => topology.Word)];
 
     [Theory]
@@ -27,7 +29,7 @@ public sealed class WalkSettingsTests
         foreach (var topology in Topology.All.Select(topology => topology.Word))
         {
             var steps = new Steps(topology, "prod", new Random(1));
-            var smallest = steps.Smallest(new StackText("config: { 'redis-infra:redis': {} }"));
+            var smallest = steps.Smallest(s_empty);
             var settings = Setting.AllOf(topology).Where(setting => !setting.IsDirective).ToList();
             foreach (var setting in settings.Where(HasListedValues))
             {
@@ -48,6 +50,17 @@ public sealed class WalkSettingsTests
         var invalid = refusals.GroupBy(entry => entry.Change, entry => entry.Refusal)
             .Where(change => !change.Contains(null)).Select(change => $"{change.Key}: {change.First()}");
         Assert.True(!invalid.Any(), string.Join('\n', invalid));
+    }
+
+    [Theory]
+    [MemberData(nameof(Topologies))]
+    [Trait("Category", "Default")]
+    public async Task DrawFirst_Always_IsValid(string topology)
+    {
+        var steps = new Steps(topology, "prod", new Random(1));
+
+        for (var round = 0; round < 30; round++)
+            Assert.Null(await ReadAsync(steps.DrawFirst(s_empty)));
     }
 
     private static bool HasListedValues(Setting setting) =>

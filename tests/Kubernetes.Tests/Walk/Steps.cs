@@ -58,8 +58,13 @@ internal sealed class Steps(string topology, string @namespace, Random random)
             .With($"{Servers}resources", $"{{ cpu: 20m, memory: {memory} }}");
     }
 
-    public StackText DrawFirst(StackText file) => Named(s_drawnAtFirst)
-        .Aggregate(Smallest(file), (drawn, setting) => With(drawn, setting, Pick(setting.Values)));
+    public StackText DrawFirst(StackText file)
+    {
+        var first = Named(s_drawnAtFirst)
+            .Aggregate(Smallest(file), (drawn, setting) => With(drawn, setting, Pick(setting.Values)));
+        var needsConsent = first.Find($"{Name}.workload") == "deployment" && !SurvivesEviction(first);
+        return needsConsent ? DrawFirst(file) : first;
+    }
 
     /// <param name="history">The stack files that were applied, the current one last.</param>
     /// <param name="pods">The names of the deployment's pods.</param>
