@@ -61,7 +61,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         var lacksHoldCheck = observation.FindHoldChecksWithoutResult().Any();
         var releases = await new ReleaseRecord(environment, inputs.Kubernetes).ReadAsync(cancellationToken);
         var hasOtherReleases = releases.ChangesFor(inputs.Kubernetes.Deployment!, inputs.Spec).Any();
-        return hasWork || lacksHoldCheck || hasOtherReleases;
+        var hasNewObjects = FieldManagerUpdate.FindNew(inputs.Spec, observation).Any();
+        return hasWork || lacksHoldCheck || hasOtherReleases || hasNewObjects;
     }
 
     protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>
@@ -89,6 +90,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             throw new DiagnosticException([summary, .. left.Select(finding => finding.ToDiagnostic())]);
         }
 
+        await FieldManagerUpdate.RunAsync(environment, change.Inputs, observation, cancellationToken);
         await LabelUpdate.RunAsync(environment, change, cancellationToken);
 
         // The Preflight judges the placement of pods that already exist.

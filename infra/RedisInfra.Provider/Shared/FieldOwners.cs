@@ -14,6 +14,9 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
 {
+    /// <summary>The manager under whose name Pulumi's Kubernetes provider creates objects.</summary>
+    public const string Creator = "pulumi-kubernetes";
+
     private static readonly string s_providerManager = new ApplyOptions().FieldManager;
 
     /// <summary>
@@ -78,9 +81,7 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
 
     private static bool IsProvider(V1ManagedFieldsEntry entry) => entry.Manager == s_providerManager;
 
-    /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
-    private static bool IsPulumi(V1ManagedFieldsEntry entry) =>
-        entry.Manager is DeclaredObject.FieldManager or "pulumi-kubernetes";
+    private static bool IsPulumi(V1ManagedFieldsEntry entry) => entry.Manager is DeclaredObject.FieldManager or Creator;
 
     /// <summary>The paths of the fields that a manager owns in the spec or in the data.</summary>
     private static IEnumerable<string> ContentOf(V1ManagedFieldsEntry entry)

@@ -12,6 +12,17 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
 
     private ProxyClient Client => Owned<ProxyClient>();
 
+    /// <summary>It comes first, because the first update of the Service would hide the fault.</summary>
+    [Step]
+    public async Task Preview_OfAnotherPort_DoesNotConflictWithTheOldPort()
+    {
+        Project.Set($"{Pool}.port", $"{Port + 10}");
+        var preview = await Project.RunAsync("preview");
+        Project.Set($"{Pool}.port", $"{Port}");
+
+        preview.Succeeded();
+    }
+
     [Step]
     public async Task Shards_AllGetNewAddresses_AreFoundByTheRunningProxies()
     {

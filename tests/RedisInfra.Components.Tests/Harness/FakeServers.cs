@@ -3,6 +3,7 @@ using RedisInfra.Components.Tests.Health;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Components.Tests.Harness;
 
@@ -40,7 +41,8 @@ internal sealed class FakeServers(FakeKubernetes cluster)
         var metadata = cluster.Find(manifest.Kind(), manifest.Name())?["metadata"]!.AsObject();
         metadata?.Remove("labels");
         metadata?.Remove("annotations");
-        var fields = TamperedNamespace.FieldsOf(DeclaredObject.FieldManager, ownsReplicas: true);
+        var manager = metadata is null ? FieldOwners.Creator : DeclaredObject.FieldManager;
+        var fields = TamperedNamespace.FieldsOf(manager, ownsReplicas: true);
         cluster.Apply(manifest)["metadata"]!["managedFields"] = new JsonArray(fields);
         Run();
     }

@@ -1,4 +1,5 @@
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components.Tests.Shared;
 
@@ -14,5 +15,20 @@ public sealed class FieldManagerTests
         Assert.All(
             run.Mocks.Requests.Where(request => request.Type!.StartsWith("kubernetes:", StringComparison.Ordinal)),
             request => Assert.Contains("pulumi.com/patchFieldManager", ManifestYaml.Write(request.Inputs["metadata"])));
+    }
+
+    /// <summary>Otherwise the first preview of a change keeps the old fields, such as a port's old number.</summary>
+    [Theory]
+    [InlineData("standalone")]
+    [InlineData("twemproxy")]
+    public async Task Up_CreatesObjects_LeavesThemToTheManagerOfUpdates(string topology)
+    {
+        var stack = await FakeStack.DeployAsync(topology);
+
+        string[] kinds = [Kinds.Service, Kinds.StatefulSet, Kinds.Deployment];
+        var managers = kinds.SelectMany(kind => stack.Cluster.OfKind(kind))
+            .Select(found => found["metadata"]!["managedFields"]![0]!)
+            .Select(entry => $"{entry["manager"]} {entry["operation"]}");
+        Assert.Equal(["pulumi-redisinfra Apply"], managers.Distinct());
     }
 }

@@ -48,6 +48,20 @@ internal static class FieldManagers
         };
     }
 
+    /// <summary>
+    /// The merge patch that makes a newly applied object look as if the official provider had created it; null if
+    /// <paramref name="manager"/> has applied nothing.
+    /// </summary>
+    public static JsonObject? GiveToCreator(JsonObject applied, string manager)
+    {
+        var entries = Entries(applied).Select(e => e.DeepClone()).ToList();
+        if (entries.Find(e => Is(e, manager, "Apply")) is not { } own)
+            return null;
+
+        (own["manager"], own["operation"]) = (Creator, "Update");
+        return new() { ["metadata"] = new JsonObject { ["managedFields"] = new JsonArray([.. entries]) } };
+    }
+
     private static bool IsTakenOver(JsonNode entry) =>
         Is(entry, Creator, "Update") || Is(entry, "before-first-apply", "Update")
         || ($"{entry["manager"]}".StartsWith("kubectl", StringComparison.Ordinal) && entry["subresource"] is null);

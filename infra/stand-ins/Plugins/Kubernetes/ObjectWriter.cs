@@ -40,6 +40,8 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         try
         {
             applied = await ApplyAsync(target, inputs, manager, cancellationToken);
+            if (!settings.UpsertExisting && FieldManagers.GiveToCreator(applied, manager) is { } patch)
+                await cluster.MergePatchAsync(target, patch, CancellationToken.None);
         }
         catch (Exception e)
             when (e is not (PluginException or DiagnosticException) && !IsCancellation(e, cancellationToken))
