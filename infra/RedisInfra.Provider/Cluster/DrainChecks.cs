@@ -28,7 +28,7 @@ internal static class DrainChecks
                 cause: "A member must stay in its shard while it has data.",
                 remedy: "Roll back the change. To group the members differently, declare a new cluster, and copy "
                     + "the keys into it with `takeover`.");
-            yield return new CheckFailure(SpecJson.InputName, refusal.ToString());
+            yield return new CheckFailure("", refusal.ToString());
             yield break;
         }
 
@@ -44,7 +44,7 @@ internal static class DrainChecks
                 $"Only {staying} of the existing shards would keep a member.",
                 cause: $"At least {DesiredCluster.MinShards} must stay, because they receive the data.",
                 remedy: "Remove shards or add new ones, but don't replace all of them at once.");
-            yield return new CheckFailure(SpecJson.InputName, refusal.ToString());
+            yield return new CheckFailure("", refusal.ToString());
         }
     }
 }

@@ -163,7 +163,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             desired.Where,
             $"{names} would {change}.",
             remedy: $"Declare another pool, and let clients write to it. {DestructiveAdvice.RemapRing(names)}.");
-        failures.Add(new CheckFailure(SpecJson.InputName, refusal.ToString()));
+        failures.Add(new CheckFailure("", refusal.ToString()));
     }
 
     private async Task CompareAsync(Urn urn, RingInputs old, RingInputs desired, List<CheckFailure> failures)
@@ -179,7 +179,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         {
             var refusal = TwemproxyErrors.RingChangeRefused.At(
                 desired.Where, text, cause: $"Then {share} would belong to other shards, and onRingChange is refuse.");
-            failures.Add(new CheckFailure(SpecJson.InputName, refusal.ToString()));
+            failures.Add(new CheckFailure("", refusal.ToString()));
             return;
         }
 

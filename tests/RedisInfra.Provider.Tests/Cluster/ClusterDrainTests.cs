@@ -39,7 +39,7 @@ public sealed class ClusterDrainTests
     /// <summary>With two replicas instead of one, pod 2 is declared in another shard.</summary>
     [Fact]
     public async Task Check_MembersWouldChangeTheirShards_Refused() =>
-        Assert.Equal(["spec RI4607"], await CheckAsync(Single(3, 2), Single(3, 3)));
+        Assert.Equal(["RI4607"], await CheckAsync(Single(3, 2), Single(3, 3)));
 
     /// <summary>One StatefulSet for all: who stands keeps the shard, new pods fill the places.</summary>
     [Theory]
@@ -85,7 +85,7 @@ public sealed class ClusterDrainTests
 
     [Fact]
     public async Task Check_AllMembersWouldBeOthers_Refused() =>
-        Assert.Equal(["spec RI3541"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
+        Assert.Equal(["RI3541"], await CheckAsync(Inputs(3, 1), Single(3, 2)));
 
     [Fact]
     public async Task Update_NobodyCanBeReached_PreviewSaysUnknownAndNamesWhoMayStay()
@@ -136,8 +136,11 @@ public sealed class ClusterDrainTests
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs)
     {
         var response = await _provider.Check(new CheckRequest(s_urn, old, inputs, []), CancellationToken.None);
-        return [.. (response.Failures ?? []).Select(failure => $"{failure.Property} {failure.Reason.Split(' ')[0]}")
-            .Order(StringComparer.Ordinal)];
+        var failures = response.Failures ?? [];
+
+        // The engine would print the whole spec before the refusal.
+        Assert.All(failures, failure => Assert.Equal("", failure.Property));
+        return [.. failures.Select(failure => failure.Reason.Split(' ')[0]).Order(StringComparer.Ordinal)];
     }
 
     private Task<UpdateResponse> UpdateAsync(
