@@ -58,7 +58,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         log.Use(step.File);
 
         // That is about one step in three.
-        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.6 : 0.2);
+        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.75 : 0.15);
         var outcome = hasMishaps
             ? await RunWithMishapsAsync(step)
             : new Outcome(step.Action, [], IsApplied: (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0);
@@ -141,6 +141,9 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         List<string> mishaps = [Interruption, Interruption];
         if (step.Command == Step.Up)
             mishaps.AddRange(s_options);
+        // No other mishap skips the steps that protect moving data, and this one only takes seconds.
+        if (step.IsRisky)
+            mishaps.AddRange(Enumerable.Repeat(Target, 6));
         if (hasPods)
             mishaps.Add(SlowLink);
 
