@@ -87,7 +87,7 @@ public sealed class ComponentFactoryTests : IMocks
     {
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ConstructAsync(
             "RedisStandalone", Inputs($"{{{Storage}}}"),
-            () => new() { Providers = { new ProviderResource("kubernetes", "other", ResourceArgs.Empty) } }));
+            () => new() { Providers = { new ProviderResource("kubernetes", "other", ResourceArgs.Empty, null) } }));
 
         Assert.StartsWith("RI2060 RedisStandalone \"a\": ", refused.Message);
         Assert.Contains("`kubernetes`", refused.Message);
