@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
@@ -36,8 +38,9 @@ internal static class ClusterChecks
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
-        var marker = new ConfigMap(
-            scope.ChildName("mark"), new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
+        var markerOptions = scope.Child(preflight);
+        markerOptions.DependsOn.AddRange(Refusal.ThrowOnce(RefuseUncheckedAsync(scope, needs, preflight)));
+        var marker = new ConfigMap(scope.ChildName("mark"), new ConfigMapArgs { Metadata = metadata }, markerOptions);
 
         // Mocks of users' tests may return no metadata.
         var spec = marker.Metadata.Apply(
@@ -46,6 +49,36 @@ internal static class ClusterChecks
             scope.ChildName("first-check"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Child(preflight, marker));
         scope.LaterChildrenWaitFor(check);
+    }
+
+    /// <summary>
+    /// The preflight refuses to change an immutable argument, but <c>--target</c> can leave it out. The Kubernetes
+    /// provider would then replace the targeted objects by objects with another name or storage.
+    /// </summary>
+    /// <returns>An empty list of dependencies.</returns>
+    /// <exception cref="ResourceException">An immutable argument differs from its last checked value.</exception>
+    private static async Task<ImmutableArray<Resource>> RefuseUncheckedAsync(
+        ComponentScope scope, PreflightArgs needs, Preflight preflight)
+    {
+        var declared = await Inputs.KnownAsync(needs.Immutable).ConfigureAwait(false);
+        var spec = await Inputs.KnownValueAsync<JsonElement>(preflight.CheckedSpec).ConfigureAwait(false);
+        if (declared is null || spec is not { ValueKind: JsonValueKind.Object })
+            return [];
+
+        var deployed = JsonSerializer.SerializeToNode(spec)!["immutable"];
+        var changes = (
+            from argument in declared.OrderBy(argument => argument.Key, StringComparer.Ordinal)
+            let before = (string?)deployed?[argument.Key] ?? argument.Value
+            where before != argument.Value
+            select $"{argument.Key} would change from {before} to {argument.Value}.").ToList();
+        if (changes.Count == 0)
+            return [];
+
+        var refusal = StorageErrors.ImmutableSetting.At(
+            scope.Subject, string.Join(' ', changes),
+            cause: "This run leaves out the checks of the deployment.",
+            remedy: "Roll back the change, or run up without the option that limits the update.");
+        throw new ResourceException(refusal.ToString(), scope.Parent, hideStack: true);
     }
 
     /// <summary>Mocks of users' tests return no outputs.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Pulumi;
 using RedisInfra.Model.Shared;
 
@@ -19,6 +20,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
     /// <summary>The same for the members of a shard, a Sentinel set or an ensemble.</summary>
     [Output("memberKeys")]
     public Output<ImmutableArray<string>> MemberKeys { get; private set; } = null!;
+
+    /// <summary>The input record that was last checked. It is outdated if the run has left this resource out.</summary>
+    [Output(SpecJson.InputName)]
+    public Output<JsonElement> CheckedSpec { get; private set; } = null!;
 
     internal sealed class Args : ResourceArgs
     {

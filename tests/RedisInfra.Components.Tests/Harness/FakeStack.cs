@@ -63,7 +63,7 @@ internal sealed class FakeStack
     /// <summary>Whether a Drain releases the pods that leave, as it does when it has succeeded.</summary>
     public bool Drains { get; set; } = true;
 
-    /// <summary>The only type of the provider that a run includes, as with <c>--target</c>; null for all.</summary>
+    /// <summary>Leaves out the provider's resources of all other types, as <c>--target</c> does.</summary>
     public string? Target { get; set; }
 
     /// <summary>Changes when a pod or a PVC is replaced, or when the spec of a workload or a PVC changes.</summary>

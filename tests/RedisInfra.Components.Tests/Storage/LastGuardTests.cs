@@ -149,6 +149,21 @@ public sealed class LastGuardTests
     }
 
     [Theory]
+    [InlineData("standalone", "name: other", "Name would change from cache to other")]
+    [InlineData("cluster", FakeStack.Ephemeral, "Storage would change from claims to ephemeral")]
+    [InlineData("twemproxy", "namespace: other", "Namespace would change from prod to other")]
+    public async Task Up_TargetChangesAnImmutableSetting_TouchesNoObject(string topology, string change, string says)
+    {
+        var stack = await FakeStack.DeployAsync(topology);
+        var objects = stack.Cluster.Objects.Keys.Order().ToList();
+        stack.Target = "StatefulSet";
+
+        await stack.RefusesAsync(change, "RI4607 ", says);
+
+        Assert.Equal(objects, stack.Cluster.Objects.Keys.Order());
+    }
+
+    [Theory]
     [MemberData(nameof(Topologies))]
     public async Task Destroy_ServersDoNotAnswer_LeavesNoPodAndNoPvc(string topology)
     {
