@@ -1,7 +1,6 @@
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;

@@ -5,7 +5,6 @@ using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Removal;
