@@ -30,15 +30,6 @@ internal static class Bags
         },
         Deployment(name));
 
-    /// <summary>A provider whose run has already checked the Preflight of the deployment "cache".</summary>
-    public static RedisInfraProvider ProviderAfterPreflight(this FakeKubernetes cluster, FakeEngine engine)
-    {
-        const string Type = "redisinfra:index:Preflight";
-        var environment = cluster.Environment();
-        environment.Declared.Add(new($"urn:pulumi:dev::shop::{Type}::cache-preflight"), Type, Preflight());
-        return new(engine, environment);
-    }
-
     /// <summary>The inputs of a resource with this record; by default in the namespace "prod".</summary>
     public static ImmutableDictionary<string, PropertyValue> Declare<TSpec>(
         TSpec spec, PropertyValue? kubernetes = null) => Of(

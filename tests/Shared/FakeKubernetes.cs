@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Pulumi.Experimental;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
@@ -97,6 +99,16 @@ internal sealed partial class FakeKubernetes
 
     /// <summary>A provider for one run in this cluster.</summary>
     public RedisInfraProvider Provider(FakeEngine engine, TimeProvider? time = null) => new(engine, Environment(time));
+
+    /// <summary>A provider whose run has checked the Preflight of the deployment that these inputs name.</summary>
+    public RedisInfraProvider ProviderAfterPreflight(
+        FakeEngine engine, ImmutableDictionary<string, PropertyValue> inputs)
+    {
+        const string Type = "redisinfra:index:Preflight";
+        var environment = Environment();
+        environment.Declared.Add(new($"urn:pulumi:dev::shop::{Type}::preflight"), Type, inputs);
+        return new(engine, environment);
+    }
 
     /// <summary>Another cluster that starts with the same objects, a minute later. They are shared.</summary>
     public FakeKubernetes Later() => new()

@@ -8,7 +8,6 @@ using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Storage;
 using RedisInfra.Model.Twemproxy.Ring;
-using RedisInfra.Provider;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Components.Tests.Rollout;
@@ -63,7 +62,7 @@ internal static class ChangePreview
         {
             var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
             var request = new DiffRequest(urn, "id", Bag(old.Inputs), Bag(desired.Inputs), [], Bag(old.Inputs));
-            return (await Provider(old).Diff(request, default)).Replaces is { Count: > 0 };
+            return (await ClusterFor(old).Provider(new()).Diff(request, default)).Replaces is { Count: > 0 };
         }
 
         string[]? mutable = KindOf(old) switch
@@ -105,16 +104,16 @@ internal static class ChangePreview
         if (KindOf(old) is not ("Preflight" or "Volumes") && !KindOf(old).EndsWith("Drain"))
             return false;
         var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
-        var answer =
-            await Provider(old).Check(new CheckRequest(urn, Bag(old.Inputs), Bag(desired.Inputs), []), default);
+        var provider = ClusterFor(old).ProviderAfterPreflight(new(), Bag(desired.Inputs));
+        var answer = await provider.Check(new CheckRequest(urn, Bag(old.Inputs), Bag(desired.Inputs), []), default);
         return answer.Failures is { Count: > 0 };
     }
 
-    /// <summary>A provider that only finds claims: those that <paramref name="old"/> has declared.</summary>
-    private static RedisInfraProvider Provider(MockResourceArgs old)
+    /// <summary>A cluster that only has the PVCs that <paramref name="old"/> has declared.</summary>
+    private static FakeKubernetes ClusterFor(MockResourceArgs old)
     {
         if (KindOf(old) != "Volumes")
-            return new FakeKubernetes { ConnectFailure = new IOException("no cluster") }.Provider(new());
+            return new FakeKubernetes { ConnectFailure = new IOException("no cluster") };
 
         var inputs = Bag(old.Inputs);
         var spec = inputs.Require<VolumesSpec>("spec");
@@ -126,7 +125,7 @@ internal static class ChangePreview
                 cluster.AddPvc(name, "8Gi", claim.StorageClass ?? "usual", KubernetesSettings.In(inputs)!.Namespace);
         }
 
-        return cluster.Provider(new());
+        return cluster;
     }
 
     /// <summary>Everything that decides where keys are: the servers without their hosts, and how keys are hashed.

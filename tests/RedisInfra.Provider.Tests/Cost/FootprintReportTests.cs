@@ -70,7 +70,7 @@ public sealed class FootprintReportTests
     private async Task<ImmutableDictionary<string, PropertyValue>> CheckAsync(
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> declared)
     {
-        var provider = _cluster.ProviderAfterPreflight(_engine);
+        var provider = _cluster.ProviderAfterPreflight(_engine, declared);
         var response = await provider.Check(new CheckRequest(s_urn, old, declared, []), default);
         Assert.Empty(response.Failures ?? []);
         return response.Inputs!.ToImmutableDictionary();

@@ -25,7 +25,7 @@ public sealed partial class DataCheckTests
     public DataCheckTests()
     {
         _cluster.Agent = (_, _) => FakeKubernetes.Reporting($"role:master\n{_info}\n");
-        _provider = _cluster.ProviderAfterPreflight(_engine);
+        _provider = _cluster.ProviderAfterPreflight(_engine, Bags.Preflight());
         Runs("old");
         var pod = _cluster.Add("Pod", "cache-0");
         pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis", "image": "redis:8.8" }] }""");
