@@ -125,11 +125,14 @@ public static class BackupLayout
         ("DOTNET_TC_CallCountThreshold", "1e"), ("MALLOC_ARENA_MAX", "1"),
     ];
 
-    /// <summary>The arguments of rclone. It saves no configuration, and doesn't limit the time of an upload.</summary>
+    /// <summary>
+    /// The arguments of rclone. It saves no configuration, and doesn't limit the time of an upload. It would log the
+    /// question for a file that doesn't exist as an error, and the Job reports the real errors itself.
+    /// </summary>
     public static IReadOnlyList<string> RcloneArguments { get; } =
     [
         "rcd", $"--rc-addr={RcloneSocket}", "--rc-no-auth", "--config=", "--rc-server-read-timeout=0",
-        "--rc-server-write-timeout=0",
+        "--rc-server-write-timeout=0", "--log-level=CRITICAL",
     ];
 
     /// <summary>
