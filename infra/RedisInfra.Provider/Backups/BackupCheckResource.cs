@@ -3,7 +3,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
@@ -67,12 +66,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                     RequiredFingerprint = await PreviewKeyAsync(client, change, cancellationToken),
                 };
                 if (await PlanAsync(client, change, settings, cancellationToken) is { } needed)
-                {
-                    await log.InfoAsync(
-                        change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
-                    if (needed is { MayBeRepair: true, RefusalWithout: { } refusal })
-                        await log.WarnAsync(change.Urn, $"{refusal with { Severity = Severity.Warning }}");
-                }
+                    await PreviewBackupAsync(change.Urn, needed);
             },
             why => log.UncheckedUnlessNewAsync(change, "the need for a backup", why), cancellationToken);
     }
@@ -113,6 +107,15 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
     }
 
+    /// <summary>A refusal is only a warning, because the obstacle may be gone when the update gets here.</summary>
+    private async Task PreviewBackupAsync(Urn urn, NeededBackup backup)
+    {
+        var unless = backup.Expected is { } expected ? $", if that is possible while {expected.Reason}" : "";
+        await log.InfoAsync(urn, EffectKind.Backup, $"a backup is taken first, because {backup.Why}{unless}");
+        if (backup.Expected is { } obstacle && backup.Refusals[obstacle] is { } refusal)
+            await log.WarnAsync(urn, $"{refusal with { Severity = Severity.Warning }}");
+    }
+
     private async Task BackUpAsync(
         IKubeClient client, Change<DeclaredBackups> change, NeededBackup backup, CancellationToken cancellationToken)
     {
@@ -127,19 +130,11 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             if (backup.Job.Owner is null)
                 change.Outputs[FirstBackupOutput] = new($"{environment.Time.GetUtcNow() + client.ClockOffset:O}");
         }
-        catch (DiagnosticException failure) when (failure.Has(SharedErrors.RestoreUnfinished))
+        catch (DiagnosticException failure) when (backup.ObstacleIn(failure) is { } obstacle)
         {
-            // The lock of restores doesn't refuse a move that an earlier update has already tried.
-            if (backup.MovesKeys)
-                throw;
-            await log.WarnAsync(change.Urn, "The update goes on without a backup, because a restore is unfinished");
-        }
-        catch (DiagnosticException failure)
-            when (backup.MayBeRepair && failure.Has(SharedErrors.NoConsistentSnapshot))
-        {
-            if (backup.RefusalWithout is { } needsConsent)
+            if (backup.Refusals[obstacle] is { } needsConsent)
                 throw new DiagnosticException(needsConsent);
-            await log.WarnAsync(change.Urn, "broken servers couldn't be backed up, so their repair goes ahead");
+            await log.WarnAsync(change.Urn, $"The update goes on without a backup, because {obstacle.Reason}");
         }
     }
 
@@ -243,15 +238,36 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 && pods.Any(pod => !PodDiagnosis.IsReady(pod) || PodDiagnosis.IsCrashing(pod, now));
             if (mayBeRepair)
                 before = before with { Timeout = s_repairDelay };
+
+            List<BackupObstacle> excuses = mayBeRepair ? [BackupObstacle.BrokenServers] : [];
+            var expected = excuses.FirstOrDefault();
+            // The lock of restores doesn't refuse a move that an earlier update has already tried.
+            if (!movesKeys)
+                excuses.Add(BackupObstacle.UnfinishedRestore);
+            if (!movesKeys && await IsRestoringAsync(client, declared, cancellationToken))
+                expected = BackupObstacle.UnfinishedRestore;
             return new(declared.With(before) with { Owner = deployed.Owner }, string.Join(" and ", risks))
             {
-                MovesKeys = movesKeys,
-                MayBeRepair = mayBeRepair,
-                RefusalWithout = inputs.Spec.RefusalWithoutBackup(running),
+                Expected = expected,
+                Refusals = excuses.ToDictionary(
+                    obstacle => obstacle, obstacle => inputs.Spec.RefusalWithoutBackup(running, obstacle)),
             };
         }
 
-        return change.IsNew && pods.Count > 0 ? new(declared, "the servers already run, and have none yet") : null;
+        if (!change.IsNew || pods.Count == 0)
+            return null;
+        return new(declared, "the servers already run, and have none yet")
+        {
+            Refusals = { [BackupObstacle.UnfinishedRestore] = null },
+        };
+    }
+
+    private static async Task<bool> IsRestoringAsync(
+        IKubeClient client, BackupJob job, CancellationToken cancellationToken)
+    {
+        var name = job.Name[..^BackupLayout.Role.Length] + BackupLayout.RestoreRole;
+        var record = await client.GetAsync(new("v1", "Secret", job.Namespace, name), cancellationToken);
+        return record?.SecretText(RestoreSecret.UnfinishedEntry) is [_, ..];
     }
 
     /// <summary>
@@ -270,12 +286,15 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     private sealed record NeededBackup(BackupJob Job, string Why)
     {
-        public bool MovesKeys { get; init; }
+        /// <summary>
+        /// The obstacles that excuse this backup, each with the reason why the change still can't go ahead, if any.
+        /// </summary>
+        public Dictionary<BackupObstacle, Diagnostic?> Refusals { get; init; } = [];
 
-        /// <summary>Whether servers are broken, and the change only restarts them.</summary>
-        public bool MayBeRepair { get; init; }
+        /// <summary>The obstacle that exists now; null for none.</summary>
+        public BackupObstacle? Expected { get; init; }
 
-        /// <summary>Why even a repair can't go ahead without the backup; null if it can.</summary>
-        public Diagnostic? RefusalWithout { get; init; }
+        public BackupObstacle? ObstacleIn(DiagnosticException failure) =>
+            Refusals.Keys.FirstOrDefault(obstacle => failure.Has(obstacle.Error));
     }
 }

@@ -122,14 +122,27 @@ public sealed class BackupCheckTests
     }
 
     [Theory]
-    [InlineData("image")]
-    [InlineData("consent")]
-    public async Task Update_RestoreIsUnfinished_GoesOnWithAWarning(string change)
+    [InlineData("patch release", false)]
+    [InlineData("image", true)]
+    [InlineData("consent", true)]
+    public async Task Update_RestoreIsUnfinished_NeedsConsentUnlessItCanBeRolledBack(string change, bool needsConsent)
     {
         AddCronJob();
+        _cluster.Add("Secret", "cache-restore")["data"] = new JsonObject { [RestoreSecret.UnfinishedEntry] = "b25l" };
         _cluster.JobFailure = new(RestoreSecret.Unfinished("prod/cache", "backup one"));
+        var inputs = Inputs(s_changes[change]);
 
-        await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]));
+        await UpdateAsync(Inputs(s_running), inputs, preview: true);
+        var previewed = string.Join('\n', _engine.Lines.Select(line => line.Message));
+        var refusal = await Record.ExceptionAsync(() => UpdateAsync(Inputs(s_running), inputs));
+
+        Assert.Contains("a restore is unfinished", previewed);
+        Assert.Equal(needsConsent, refusal is not null);
+        foreach (var code in (refusal?.Message ?? "").Split(' ').Where(word => word.StartsWith("change-")))
+        {
+            Assert.Contains(code, previewed);
+            await UpdateAsync(Inputs(s_running), inputs.WithSpec("allowDataLoss", new(code)));
+        }
 
         Assert.Contains(_engine.Lines, line => line.Message.Contains("The update goes on without a backup"));
     }

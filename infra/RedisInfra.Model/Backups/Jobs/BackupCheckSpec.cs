@@ -7,6 +7,20 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups.Jobs;
 
+/// <summary>A reason for which a change that can be rolled back goes on without its backup.</summary>
+/// <param name="Error">The error with which the backup fails.</param>
+/// <param name="Reason">A clause.</param>
+public sealed record BackupObstacle(DiagnosticDescriptor Error, string Reason, string Remedy)
+{
+    public static BackupObstacle BrokenServers { get; } = new(
+        SharedErrors.NoConsistentSnapshot, "servers are broken",
+        "Repair the servers with their old version and without consent codes first.");
+
+    public static BackupObstacle UnfinishedRestore { get; } = new(
+        SharedErrors.RestoreUnfinished, "a restore is unfinished",
+        "First run redisinfra restore NAME to continue it, or redisinfra restore NAME --abandon to give it up.");
+}
+
 /// <summary>The input record of a BackupCheck: the backups as they will be after this update.</summary>
 /// <param name="Name">The name of the CronJob that takes the backups.</param>
 /// <param name="Settings">The settings of its Jobs.</param>
@@ -37,11 +51,11 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     public string? AllowDataLoss { get; init; }
 
     /// <summary>
-    /// Decides about a change that may repair broken servers, of which no backup could be taken. The change goes ahead
-    /// if it can be rolled back, because the old version can still read the files.
+    /// Decides about a change before which no backup is possible. The change goes ahead if it can be rolled back,
+    /// because the old version can still read the files.
     /// </summary>
     /// <returns>Null if the change may go ahead; otherwise the refusal, with its consent code.</returns>
-    public Diagnostic? RefusalWithoutBackup(BackupSettings running)
+    public Diagnostic? RefusalWithoutBackup(BackupSettings running, BackupObstacle obstacle)
     {
         var old = ServerVersion.OfImage(running.Image);
         var next = ServerVersion.OfImage(Settings.Image);
@@ -51,10 +65,9 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
         if ((running.Image == Settings.Image || isReadable) && !mayLoseKeys)
             return null;
 
-        var finding = SharedErrors.NoConsistentSnapshot.At(
-            Settings.Deployment, "Servers are broken, so the backup before this change may not be possible.",
-            cause: "The change may lose keys, or write files that the old version can't read.",
-            remedy: "Repair the servers with their old version and without consent codes first.");
+        var finding = obstacle.Error.At(
+            Settings.Deployment, $"The backup before this change may not be possible, because {obstacle.Reason}.",
+            cause: "The change may lose keys, or write files that the old version can't read.", obstacle.Remedy);
         var consent = new Consent(AllowDataLoss ?? "", Consent.Next(running.Consent, [running.Image, Settings.Image]));
         return consent.Refusal(new Risk(RiskKind.Doubt, finding));
     }
