@@ -1,4 +1,3 @@
-using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -53,64 +52,42 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
         // A preview of a new deployment works without a cluster. The update repeats the review, and fails without an
         // answer.
-        var hasFolderWork = false;
-        var mayHaveVolumes = declared.Spec.IsOnNfs; // Folders on NFS outlive their PVCs.
-        var restart = await environment.AskAsync(
+        var observed = await environment.AskAsync(
             old is null ? Timeouts.Preview : Timeouts.Plan,
-            async deadline =>
-            {
-                var client = await environment.OpenKubernetes(declared.Kubernetes, deadline);
-                var objects = await ServerObjects.ReadAsync(client, declared.Spec, deadline);
-                var review = new RestartReview(environment, declared, client);
-                if (review.Folders is { } folders)
-                {
-                    var observation = await folders.ObserveAsync(objects, deadline);
-                    mayHaveVolumes |= observation.Current is not null || observation.Uninspected.Count > 0;
-                    hasFolderWork = await CheckFoldersAsync(urn, folders, observation, failures, deadline);
-                }
-
-                var found = await review.ObserveAsync(objects, old, deadline);
-                return found with { Risks = [.. found.Risks, .. await review.Stop.FindRisksAsync(objects, deadline)] };
-            },
+            deadline => ObserveAsync(urn, old, declared, failures, deadline),
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, "the data", why),
             cancellationToken);
-        if (restart is not null)
-        {
-            var (consent, restarts) = ConsentTo(restart, old?.Consent, lastRestarts);
-            bag = bag.SetItem(RestartsName, PropertyValues.Texts(restarts));
-            if (consent is not null)
-                bag = bag.SetItem(ChangeName, new PropertyValue(consent.Change));
-            await ReportAsync(urn, restart with { Inputs = declared with { Consent = consent } }, failures);
-        }
+        var plan = DataCheckPlanner.Plan(old, lastRestarts, declared, observed);
+        var consented = declared with { Consent = plan.Consent };
 
-        var hasLostEverything = old is not null && restart is { HasNoPods: true } && !mayHaveVolumes;
-        if (hasLostEverything && declared.Phase != StopPhase.Stopped)
+        bag = bag.SetItem(RestartsName, PropertyValues.Texts(plan.Pods));
+        if (plan.Consent is not null)
+            bag = bag.SetItem(ChangeName, new PropertyValue(plan.Consent.Change));
+        if (observed is not null)
+            await ReportAsync(urn, observed.Restart with { Inputs = consented }, failures);
+        if (plan.StartsEmpty)
             await log.WarnAsync(urn, EffectKind.Data, $"{declared.Subject} has no pods and no PVCs, and starts empty");
-        var mayRestartPods = restart is not { Pods.Count: 0 };
-        return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
+        return plan.State == DataCheckState.Settled ? bag : ForcedUpdate.Request(bag, request.OldInputs);
     }
 
-    /// <summary>The consent that applies to this update, and the UIDs of the pods that it covers.</summary>
-    private static (Consent? Consent, string[] Pods) ConsentTo(Restart restart, Consent? last, string[] lastPods)
+    private async Task<DataObservation> ObserveAsync(
+        Urn urn, DeclaredChange? old, DeclaredChange declared, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
     {
-        var (consent, pods) = (restart.Inputs.Consent, lastPods);
-        var restarting = UidsOf(restart.Pods.Except(restart.Undecided));
-        var hasUnusedConsent = last is not null && last.AllowsOnce(DataErrors.RestartLosesKeys)
-            && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastPods.Contains(pod.Uid()));
-        if (hasUnusedConsent || restarting.Except(lastPods).Any())
+        var client = await environment.OpenKubernetes(declared.Kubernetes, cancellationToken);
+        var objects = await ServerObjects.ReadAsync(client, declared.Spec, cancellationToken);
+        var review = new RestartReview(environment, declared, client);
+        var folders = review.Folders is null ? null : await review.Folders.ObserveAsync(objects, cancellationToken);
+        var hasFolderWork = folders is not null
+            && await CheckFoldersAsync(urn, review.Folders!, folders, failures, cancellationToken);
+
+        var restart = await review.ObserveAsync(objects, old, cancellationToken);
+        var stopRisks = await review.Stop.FindRisksAsync(objects, cancellationToken);
+        return new(restart with { Risks = [.. restart.Risks, .. stopRisks] })
         {
-            pods = restarting;
-            if (consent is not null && consent.Change == last?.Change)
-                consent = UndeclaredRestart.ConsentAfter(consent);
-        }
-
-        // The command or the Rollout has named this code, for a restart that can't be seen from here.
-        var offered = consent is null ? null : UndeclaredRestart.ConsentAfter(consent);
-        return offered is not null && offered.AllowsOnce(DataErrors.RestartLosesKeys)
-            ? (offered, UidsOf([.. restart.Pods, .. restart.OtherPods]))
-            : (consent, pods);
-
-        static string[] UidsOf(IEnumerable<V1Pod> pods) => [.. pods.Select(pod => pod.Uid() ?? "").Order()];
+            HasVolumes = folders is { Current: not null } or { Uninspected.Count: > 0 },
+            HasFolderWork = hasFolderWork,
+        };
     }
 
     /// <summary>
