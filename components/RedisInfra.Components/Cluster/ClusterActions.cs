@@ -13,9 +13,12 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class ClusterActions
 {
-    public static Drain DeclareDrain(ClusterScope scope, StableIps ips) => new(
-        scope.ChildName("drain"), scope.TopologyArgsFor(Output.Create(DeclaredSpec(scope)), scope.Data),
-        scope.ProtectedChild([scope.Credentials.Secret, ips]));
+    public static Drain DeclareDrain(ClusterScope scope, StableIps ips)
+    {
+        var args = scope.TopologyArgsFor(Output.Create(DeclaredSpec(scope)), scope.Data);
+        args.AllowDataLoss = Inputs.Optional(scope.AllowDataLoss);
+        return new(scope.ChildName("drain"), args, scope.ProtectedChild([scope.Credentials.Secret, ips]));
+    }
 
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {

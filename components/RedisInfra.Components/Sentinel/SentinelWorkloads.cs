@@ -17,8 +17,9 @@ internal static class SentinelWorkloads
         var sentinelConfig = SentinelConfigs.OfSentinels(scope);
         var memberSet = Members(scope, memberConfig);
         var sentinelSet = Sentinels(scope, sentinelConfig);
-        var drain = new Drain(
-            scope.ChildName("drain"), SentinelActions.Args(scope), scope.ProtectedChild(scope.Credentials.Secret));
+        var drainArgs = SentinelActions.Args(scope);
+        drainArgs.AllowDataLoss = Inputs.Optional(scope.AllowDataLoss);
+        var drain = new Drain(scope.ChildName("drain"), drainArgs, scope.ProtectedChild(scope.Credentials.Secret));
 
         var memberLists = SentinelConfigs.DeclareMemberLists(scope, drain);
         var sentinelNames = SentinelServices.SentinelNames(scope);

@@ -112,6 +112,7 @@ internal static class ServerConfig
                 Policy = server.MaxMemoryPolicy.Word(),
                 Databases = (int?)config.AmountOf("databases") ?? ServerLimits.UsualDatabases,
                 Masters = masters,
+                HasNoAof = server.Persistence.AppendOnly == AofSync.Off ? true : null,
                 IsPool = server.IsBehindTwemproxy,
                 Modules = [.. server.Modules.Select(module => module.Path)],
                 AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",

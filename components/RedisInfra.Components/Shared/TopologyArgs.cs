@@ -31,7 +31,7 @@ internal sealed class TopologyArgs : SpecArgs<object>
     [Input("workloads")]
     public InputMap<string>? Workloads { get; set; }
 
-    /// <summary>The argument AllowDataLoss of a pool; null for other kinds.</summary>
+    /// <summary>The argument AllowDataLoss, for the drains of Redis and the topology of a pool.</summary>
     [Input("allowDataLoss")]
     public Input<string>? AllowDataLoss { get; set; }
 

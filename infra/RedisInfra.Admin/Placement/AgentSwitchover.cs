@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Waiting;
@@ -8,10 +9,9 @@ namespace RedisInfra.Admin.Placement;
 /// Asks the agent of a master for a switchover, and waits for its end. Updates and commands only switch over in this
 /// way, in every topology.
 /// </summary>
-/// <param name="callAgent">Calls the agent in the pod with this name. A missing answer counts as unavailable.</param>
+/// <param name="callAgent">Reaches the agents.</param>
 /// <param name="time">The clock.</param>
-public sealed class AgentSwitchover(
-    Func<string, AgentCall, CancellationToken, Task<AgentReply>> callAgent, TimeProvider time)
+public sealed class AgentSwitchover(AgentCaller callAgent, TimeProvider time)
 {
     /// <summary>For the agent to begin the switchover, and then again for the switchover to end.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);

@@ -22,6 +22,9 @@ public sealed record ServerAccess
     /// <summary>Connects to other hosts.</summary>
     public IMemberConnector Hosts { get; init; } = new DirectConnector();
 
+    /// <summary>Reaches the agents in the pods; null for servers without agents.</summary>
+    public AgentCaller? CallAgent { get; init; }
+
     /// <summary>TLS, or null for none.</summary>
     public TlsSettings? Tls { get; init; }
 

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
@@ -28,6 +29,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     private readonly List<RespConnection> _connections = [];
     private readonly KeyRouter _route = target.Router();
+    private AgentCaller? _callAgent;
     private List<WriteLedger> _ledgers = [];
     private IReadOnlyList<WriteCounters> _countersWhenEmpty = [];
 
@@ -54,6 +56,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     public async Task ConnectAsync(ServerAccess access, CancellationToken cancellationToken)
     {
+        _callAgent = access.CallAgent;
         foreach (var master in target.Masters)
             _connections.Add(await access.ConnectAsync(master.Location, cancellationToken));
         Masters = [.. _connections.Select(KeyServer.From)];
@@ -141,8 +144,11 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     }
 
     /// <summary>Deletes all keys and functions, and waits until their memory is free.</summary>
-    public Task EmptyAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(Masters.Select(master => EmptyMasterAsync(master, cancellationToken)));
+    public async Task EmptyAsync(CancellationToken cancellationToken)
+    {
+        await _callAgent.AnnounceFlushAsync(target.Servers.Select(server => server.Location.Host), cancellationToken);
+        await Task.WhenAll(Masters.Select(master => EmptyMasterAsync(master, cancellationToken)));
+    }
 
     /// <summary>Replaces the libraries of functions at all masters with the given libraries.</summary>
     public Task ReplaceLibrariesAsync(IReadOnlyList<FunctionLibrary> libraries, CancellationToken cancellationToken) =>
@@ -215,7 +221,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
             .Select(client => Create("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"));
         await master.ExecuteAsync([.. kills], cancellationToken);
 
-        await master.ExecuteAsync(Create(FlushFinder.OwnFlush, "ASYNC"), cancellationToken);
+        await master.ExecuteAsync(Create("FLUSHALL", "ASYNC"), cancellationToken);
         await ReplaceLibrariesAsync(master, [], cancellationToken);
 
         var wait = new Wait($"{master.Name} to free its memory", s_freeTimeout, s_pollInterval, time);

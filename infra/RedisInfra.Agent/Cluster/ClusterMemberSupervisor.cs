@@ -38,6 +38,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterRoleWatch _watch;
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
+    private readonly RetiringMember _retiring;
     private readonly NewMemberJoiner _joiner;
     private readonly CopyWatcher _copy;
     private readonly ElectionGuard _elections;
@@ -58,6 +59,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             Files, Server, _roles, _watch, () => _state.StatusWithoutServer,
             switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions, Lag);
+        _retiring = new RetiringMember(pod, Server);
         _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyWatcher(Files, Server, _peers);
         _elections = new ElectionGuard(Files, Server);
@@ -89,6 +91,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     {
         AgentCall.HoldRoles hold => Task.FromResult(_roles.Hold(hold)),
         AgentCall.SwitchOver request => SwitchOverAsync(request, PromotionCauses.Requested),
+        AgentCall.Retire => ChangeAsync(_retiring.RetireAsync),
         _ => base.AnswerAsync(call),
     };
 
@@ -282,7 +285,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         RejoinOnce();
         await ReviewFenceAsync();
 
-        var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
+        var hasDiskError = replies[1].ErrorCode == "MISCONF";
+        var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError, isRetired: await _retiring.ReviewAsync());
         if (!replies[2].IsError)
         {
             await _watch.StepAsync(info);

@@ -41,12 +41,13 @@ internal sealed class Switchover(
 
     /// <param name="replication">The server's answer to INFO replication.</param>
     /// <param name="hasDiskError">Whether the server refuses writes because it can't write its files.</param>
+    /// <param name="isRetired">Whether the member has left the cluster.</param>
     /// <returns>Whether a switchover is under way.</returns>
-    public async Task<bool> StepAsync(InfoText replication, bool hasDiskError)
+    public async Task<bool> StepAsync(InfoText replication, bool hasDiskError, bool isRetired)
     {
         var isLeaving = _pod.IsLeaving;
         if (_state.IsMarkedAsLeaving != isLeaving)
-            await MarkAsync(isLeaving);
+            await MarkAsync(isLeaving, isRetired);
         var needsSuccessor = isLeaving || (hasDiskError && replication.Text("role") == "master");
         if (MayStop.IsCompleted || !needsSuccessor)
         {
@@ -158,11 +159,10 @@ internal sealed class Switchover(
     /// Marks a leaving member with cluster-replica-no-failover and its process title, so that no master switches over
     /// to it. A restart of the server clears both settings, and they are reverted here if only the agent was restarted.
     /// </summary>
-    private async Task MarkAsync(bool isLeaving)
+    private async Task MarkAsync(bool isLeaving, bool isRetired)
     {
-        var settings = await server.GetSettingsAsync(ClusterSettings.Title, ClusterSettings.NodeTimeout);
-        var hasLeftCluster = settings[ClusterSettings.NodeTimeout] == ClusterSettings.RetiredTimeout;
-        if (isLeaving && hasLeftCluster)
+        var settings = await server.GetSettingsAsync(ClusterSettings.Title);
+        if (isLeaving && isRetired)
         {
             _emptyingAtExit ??= _pod.Processes.OnTermination(EmptyDisk, preventsExit: false);
             _mayStop.TrySetResult();

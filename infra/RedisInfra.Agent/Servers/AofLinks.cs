@@ -15,18 +15,16 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     private const string Record = "flush.json";
 
     private readonly IFiles _files = pod.Files;
-    private readonly Dictionary<string, FlushFinder> _finders = [];
+    private FlushFinder _finder = new();
 
     /// <summary>The linked parts, with lengths up to which they have no flush that wasn't noticed.</summary>
     private List<AofPart> _followed = [];
-
-    /// <summary>The bytes of the linked parts in which no new flush can be.</summary>
-    public long KnownBytes => _followed.Sum(part => part.Length);
 
     public bool IsFollowing => _followed.Count > 0;
 
     private string CurrentFolder => $"{data.AofFolder}/current";
 
+    /// <summary>It has a folder for each flush, with the flush's id as its name.</summary>
     private string KeptFolder => $"{data.AofFolder}/before-flush";
 
     /// <summary>The parts that the server would load now; none if it has no AOF.</summary>
@@ -53,7 +51,7 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     public void Unfollow()
     {
         _followed = [];
-        _finders.Clear();
+        _finder = new();
         _files.DeleteFolder(CurrentFolder, recursive: true);
     }
 
@@ -63,16 +61,12 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
         LinkNewParts();
         List<AofFlush> flushes = [];
         var offset = 0L;
+        var knownBytes = _followed.Sum(part => part.Length);
         foreach (var (name, known) in _followed)
         {
             using var file = _files.OpenRead($"{CurrentFolder}/{name}");
-            var finder = _finders[name] = _finders.GetValueOrDefault(name) ?? new();
             if (file.Length > known)
-            {
-                flushes.AddRange(finder.ReadOn(file).Where(flush => flush.Start >= known)
-                    .Select(flush => flush with { Start = offset + flush.Start }));
-            }
-
+                flushes.AddRange(_finder.ReadOn(file, offset, knownBytes));
             offset += file.Length;
         }
 
@@ -80,47 +74,71 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     }
 
     /// <summary>Keeps the linked parts for a flush that they contain.</summary>
-    public NotedFlush Keep(NotedFlush flush)
+    public NotedFlush Link(NotedFlush flush)
     {
-        flush = flush with { Parts = _followed.ConvertAll(part => part.Name) };
-        Write(CurrentFolder, flush);
-        DeleteKept();
-        _files.Move(CurrentFolder, KeptFolder);
-        Unfollow();
-        return flush;
-    }
-
-    public void Save(NotedFlush flush) => Write(KeptFolder, flush);
-
-    /// <summary>The flush whose parts are kept; null if there is none.</summary>
-    public NotedFlush? ReadKept()
-    {
-        var stored = Document.Read<NotedFlush>(_files.Read($"{KeptFolder}/{Record}"));
-        if (stored.Flaw is not { } flaw)
-            return stored.Value;
-
-        // The parts may be the last copy of some keys, so they only give way to a flush that can be undone.
-        var notedAt = _files.List(KeptFolder).First(file => file.Name == Record).Modified;
-        return new(notedAt, Databases: [], new("", 0, "", 0))
+        if (!flush.IsKept())
+            return flush;
+        try
         {
-            Parts = [.. _files.ListFileNames(KeptFolder).Except([Record])],
-            WhyNotKept = $"{KeptFolder}/{Record} {flaw}",
-        };
+            _files.CreateFolder(FolderOf(flush));
+            foreach (var part in _followed)
+                _files.Link($"{CurrentFolder}/{part.Name}", $"{FolderOf(flush)}/{part.Name}");
+            return flush with { Parts = _followed.ConvertAll(part => part.Name) };
+        }
+        catch (IOException failure)
+        {
+            return flush with { WhyNotKept = $"the agent couldn't link the AOF ({failure.Message.TrimEnd('.')})" };
+        }
     }
+
+    /// <summary>Stores the note for the next agent, unless the server has no AOF.</summary>
+    public void Save(NotedFlush flush)
+    {
+        if (!_files.Exists(data.AofManifest))
+            return;
+        _files.CreateFolder(FolderOf(flush));
+        _files.Write($"{FolderOf(flush)}/{Record}", Document.Write(flush));
+    }
+
+    /// <summary>The stored flushes, the oldest first.</summary>
+    public List<NotedFlush> ReadKept() => _files.Exists(KeptFolder)
+        ? [.. _files.List(KeptFolder).Where(entry => entry.IsFolder).Select(Read).OrderBy(flush => flush.Time)]
+        : [];
 
     /// <summary>Whether the kept parts have all bytes up to their flush.</summary>
     public bool AreComplete(NotedFlush flush) =>
-        flush.Parts.Prepend(Record).All(name => _files.Exists($"{KeptFolder}/{name}"))
-        && flush.Parts.Sum(name => PartOf(KeptFolder, name).Length) >= flush.Data.Bytes;
+        PathsOf(flush).TrueForAll(_files.Exists)
+        && flush.Parts.Sum(name => PartOf(FolderOf(flush), name).Length) >= flush.Data.Bytes;
 
-    /// <summary>The bytes of the kept parts that the server's own AOF no longer has.</summary>
-    public long ExtraBytes(NotedFlush flush) => flush.Parts.Where(name => !_files.Exists($"{data.AofFolder}/{name}"))
-        .Sum(name => PartOf(KeptFolder, name).Length);
+    /// <summary>The bytes of the kept parts that the server's own AOF no longer has. Flushes share parts.</summary>
+    public long ExtraBytes(IEnumerable<NotedFlush> flushes) => flushes
+        .SelectMany(flush => flush.Parts, (flush, name) => (Folder: FolderOf(flush), Name: name))
+        .DistinctBy(part => part.Name)
+        .Where(part => !_files.Exists($"{data.AofFolder}/{part.Name}"))
+        .Sum(part => PartOf(part.Folder, part.Name).Length);
 
-    public void DeleteKept() => _files.DeleteFolder(KeptFolder, recursive: true);
+    public void Delete(NotedFlush flush) => _files.DeleteFolder(FolderOf(flush), recursive: true);
 
     /// <summary>The kept parts. A server can load them as one file.</summary>
-    public List<string> PathsOf(NotedFlush flush) => [.. flush.Parts.Select(name => $"{KeptFolder}/{name}")];
+    public List<string> PathsOf(NotedFlush flush) => [.. flush.Parts.Select(name => $"{FolderOf(flush)}/{name}")];
+
+    private string FolderOf(NotedFlush flush) => $"{KeptFolder}/{flush.Id}";
+
+    private NotedFlush Read(FileEntry folder)
+    {
+        var stored = Document.Read<NotedFlush>(_files.Read($"{folder.Path}/{Record}") ?? "");
+        if (stored.Value is { } flush && flush.Id == folder.Name)
+            return flush;
+
+        // The parts may be the last copy of some keys, so they stay until they expire or the volume needs the room.
+        var unreadable = new NotedFlush(folder.Modified, new Dictionary<int, long>(), new("", 0, "", 0))
+        {
+            Parts = [.. _files.ListFileNames(folder.Path).Except([Record])],
+        };
+        if (FolderOf(unreadable) != folder.Path)
+            _files.Move(folder.Path, FolderOf(unreadable));
+        return unreadable with { WhyNotKept = $"{FolderOf(unreadable)}/{Record} {stored.Flaw ?? "is misplaced"}" };
+    }
 
     /// <summary>Each rewrite begins a part with the next number, which continues the part before it.</summary>
     private void LinkNewParts()
@@ -134,9 +152,6 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
             _followed.Add(new(next, Length: 0));
         }
     }
-
-    private void Write(string folder, NotedFlush flush) =>
-        _files.Write($"{folder}/{Record}", Document.Write(flush));
 
     private void LinkPart(string name) => _files.Link($"{data.AofFolder}/{name}", $"{CurrentFolder}/{name}");
 

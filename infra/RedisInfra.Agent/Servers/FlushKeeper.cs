@@ -8,31 +8,24 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Agent.Servers;
 
 /// <summary>
-/// Notices FLUSHALL and FLUSHDB, and keeps the AOF from before them for <c>redisinfra restore --before-flush</c>. It
-/// has a loop of its own, because the volume may hang.
+/// Keeps the AOF from before a FLUSHALL or FLUSHDB for <c>redisinfra restore --before-flush</c>. It executes the
+/// decisions of <see cref="FlushPlanner"/> and <see cref="FlushRetention"/> in a loop of its own, because the volume
+/// may hang.
 /// </summary>
 internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
 {
-    /// <summary>While its disk is slow, a server postpones writing to its AOF for 2 s.</summary>
-    private const int MaxSearches = 5;
-
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
     private readonly Pod _pod = files.Pod;
     private readonly AofLinks _links = new(files.Pod, files.Data);
     private readonly Pause _pause = new(files.Pod.Time);
     private readonly SemaphoreSlim _lock = new(1, 1);
+    private FlushState _state = FlushState.Initial;
 
-    /// <summary>The last INFO whose flushes were all noticed; null before the first.</summary>
-    private InfoText? _before;
+    /// <inheritdoc cref="AgentReply.Flushes"/>
+    public IReadOnlyList<NotedFlush>? Flushes { get; private set; }
 
-    private int _searches;
-
-    /// <summary>Whether the last flush was found in the AOF before the server had counted it.</summary>
-    private bool _isCountDue;
-
-    /// <inheritdoc cref="HealthReport.Flush"/>
-    public NotedFlush? Flush { get; private set; }
+    private IReadOnlyList<NotedFlush> Noted => Flushes ??= _links.ReadKept();
 
     public async Task RunAsync()
     {
@@ -43,20 +36,36 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         }
     }
 
-    public AgentReply Send(long bytes)
+    public AgentReply Send(string id)
     {
-        if (Flush is not { } flush || !flush.IsKept() || flush.Data.Bytes != bytes)
-            return new(AgentOutcome.Refused, Flush?.WhyNotKept ?? "it no longer has the AOF from before that flush");
-        return AgentReply.Done with { Body = (_links.PathsOf(flush), bytes) };
+        var flush = Flushes?.FirstOrDefault(flush => flush.Id == id);
+        if (flush is null || !flush.IsKept())
+            return new(AgentOutcome.Refused, flush?.WhyNotKept ?? "it no longer has the AOF from before that flush");
+        return AgentReply.Done with { Body = (_links.PathsOf(flush), flush.Data.Bytes) };
     }
 
-    /// <summary>Looks at the server first, so that a flush of the last second doesn't appear afterwards.</summary>
-    public async Task<AgentReply> ForgetAsync()
+    public Task<AgentReply> ForgetAsync(AgentCall.ForgetFlush call) => AfterLookAsync(() =>
+    {
+        foreach (var flush in Noted.Where(flush => flush.Id == (call.Id ?? flush.Id)))
+        {
+            var left = flush.Keys.Where(entry => call.Databases?.Contains(entry.Key) is false).ToDictionary();
+            if (left.Count == 0)
+                Forget(flush);
+            else
+                Update(flush with { Keys = left });
+        }
+    });
+
+    public Task<AgentReply> ExpectAsync() =>
+        AfterLookAsync(() => _state = FlushPlanner.Expect(_state, _pod.Time.GetUtcNow()));
+
+    /// <summary>Looks at the server first, so that a flush of the last second counts as one before the call.</summary>
+    private async Task<AgentReply> AfterLookAsync(Action change)
     {
         await StepAsync();
         return await LockedAsync(() =>
         {
-            Forget();
+            change();
             return Task.FromResult(AgentReply.Done);
         });
     }
@@ -64,100 +73,67 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
     /// <summary>The server may be down, and a volume may have no hard links. Neither is this loop's concern.</summary>
     private Task<InfoText?> StepAsync() => Requests.TryAsync(() => LockedAsync<InfoText?>(async () =>
     {
-        if (_before is null)
-            Flush = _links.ReadKept();
+        Flushes ??= _links.ReadKept();
 
         // The lengths of the parts come before INFO, so a flush of which INFO has no sign yet is beyond them.
         var parts = _links.ReadParts();
         var info = await server.InfoAsync("server", "memory", "persistence", "replication", "keyspace", "commandstats");
         await ReviewKeptAsync(info);
-        var areAllNoticed = _before is null || await TryToNoteAsync(_before, info);
 
         // Between two runs of the server, a repair may have replaced a part by another file with its name.
-        var mayFollow = parts.Count > 0 && FlushRules.HasContinuousAof(info);
-        if (!mayFollow || info.Text("run_id") != _before?.Text("run_id"))
-            _links.Unfollow();
-        if (!areAllNoticed)
-            return info;
+        var isSameRun = info.Text("run_id") == _state.Before.Text("run_id");
+        var observed = await ObserveAsync(info);
+        (_state, var flushes) = FlushPlanner.Next(_state, observed);
+        flushes.ForEach(Note);
 
-        _before = info;
-        if (mayFollow)
+        var mayFollow = parts.Count > 0 && FlushPlanner.HasContinuousAof(info);
+        if (!mayFollow || !isSameRun)
+            _links.Unfollow();
+        if (mayFollow && _state.Phase == FlushPhase.Watching)
             _links.Follow(parts);
         return info;
     }));
 
-    /// <returns>False if a flush may not have reached the AOF or the server's counters yet.</returns>
-    private async Task<bool> TryToNoteAsync(InfoText before, InfoText now)
+    private async Task<FlushObservation> ObserveAsync(InfoText info)
     {
-        var isCounted = FlushRules.HasCountedFlush(before, now);
-        if (!isCounted && !FlushRules.MayFlushInBackground(before, now))
-            return true;
+        var observed = new FlushObservation(info, _pod.Time.GetUtcNow());
+        if (!FlushPlanner.NeedsSearch(_state, info))
+            return observed;
 
         // A search finds each flush only once, so whatever can fail comes first.
         var slots = files.Kind == ServerKind.Cluster ? await ReadSlotsAsync() : null;
-        var mayLearnMore = ++_searches <= MaxSearches && (_links.IsFollowing || !isCounted);
-        var found = mayLearnMore && _links.IsFollowing ? _links.FindNewFlushes() : [];
-        if (mayLearnMore && found.Count == 0)
-            return false;
-
-        _searches = 0;
-        var isOnlyCounted = found.Count == 0 && isCounted && !_isCountDue;
-        _isCountDue = found.Count > 0 && !isCounted;
-        if (found.Exists(flush => flush.IsOwn))
-        {
-            Forget();
-            return true;
-        }
-
-        var losses = found.FindAll(flush => !FlushRules.WasEmpty(flush, before, _links.KnownBytes));
-        if (losses.Count > 0 || (isOnlyCounted && before.KeyCount > 0))
-            Note(FlushRules.Describe(losses, before, slots, _pod.Time.GetUtcNow()), before, isInAof: found.Count > 0);
-        return true;
+        return observed with { Slots = slots, Found = _links.IsFollowing ? _links.FindNewFlushes() : null };
     }
 
-    private void Note(NotedFlush flush, InfoText before, bool isInAof)
+    private void Note(NotedFlush flush)
     {
-        if (Flush is { } first && first.IsKept())
-        {
-            // Only the AOF tells which databases a flush has emptied.
-            Flush = first.FollowedBy(isInAof ? flush : flush with { Databases = first.Databases });
-            _links.Save(Flush);
-            return;
-        }
+        var before = Noted;
+        var linked = _links.Link(flush);
+        var after = FlushRetention.Add(before, linked);
+        Flushes = after;
+        _links.Save(after[^1]);
+        before.Except(after).ToList().ForEach(_links.Delete);
 
         // An application that flushes again and again must not fill the history.
-        var isNews = Flush is null;
-        var whyNot = before.Number("aof_enabled") == 1 ? "the agent couldn't link the AOF" : "the server has no AOF";
-        Flush = isInAof ? _links.Keep(flush) : flush with { WhyNotKept = whyNot };
-        var advice = isInAof ? "redisinfra restore NAME --before-flush brings the keys back" : whyNot;
-        if (isNews)
+        var advice = linked.WhyNotKept ?? "redisinfra restore NAME --before-flush brings the keys back";
+        if (FlushRetention.IsFirst(before, flush))
             _pod.Log.Write(EventNames.Flush, $"{flush.Describe()}; {advice}");
     }
 
-    /// <summary>Gives up a flush that is too old, and files that are incomplete or take too much room.</summary>
+    /// <summary>Gives up flushes that are too old, and files that are incomplete or take too much room.</summary>
     private async Task ReviewKeptAsync(InfoText info)
     {
-        if (Flush is not { } flush)
-            return;
+        var expired = Noted.Where(flush => _pod.Time.GetUtcNow() - flush.Time > NotedFlush.Lifetime).ToList();
+        if (expired.Count > 0 && !await server.HasRestoreMarkerAsync())
+            expired.ForEach(Forget);
 
-        var hasExpired = _pod.Time.GetUtcNow() - flush.Time > NotedFlush.Lifetime;
-        if (hasExpired && !await server.HasRestoreMarkerAsync())
-        {
-            Forget();
-        }
-        else if (flush.Parts.Count > 0 && FindReasonToGiveUp(flush, info) is { } why)
-        {
-            _links.DeleteKept();
-            Flush = flush with { Parts = [], WhyNotKept = why };
-        }
-    }
+        foreach (var flush in Noted.Where(flush => flush.Parts.Count > 0 && !_links.AreComplete(flush)))
+            GiveUp(flush, "the kept files are gone or incomplete");
 
-    private string? FindReasonToGiveUp(NotedFlush flush, InfoText info)
-    {
-        if (!_links.AreComplete(flush))
-            return "the kept files are gone or incomplete";
-        var extra = _links.ExtraBytes(flush);
-        return extra > 0 && !FlushRules.HasRoom(Disk(extra), info) ? "the volume needed the room" : null;
+        var extra = _links.ExtraBytes(Noted);
+        var lacksRoom = extra > 0 && !FlushRetention.HasRoom(Disk(extra), info);
+        if (lacksRoom && FlushRetention.LeastValuable(Noted, flush => _links.ExtraBytes([flush]) > 0) is { } least)
+            GiveUp(least, "the volume needed the room");
     }
 
     /// <summary>The kubelet evicts a pod whose emptyDir exceeds its limit. The file system doesn't know.</summary>
@@ -169,10 +145,23 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         return new(limit, Math.Min(disk.FreeBytes, limit - files.Data.Bytes - keptBytes));
     }
 
-    private void Forget()
+    /// <summary>The note stays, so that no restore mistakes an older copy for the newest.</summary>
+    private void GiveUp(NotedFlush flush, string why)
     {
-        _links.DeleteKept();
-        Flush = null;
+        _links.Delete(flush);
+        Update(flush with { Parts = [], WhyNotKept = why });
+    }
+
+    private void Update(NotedFlush flush)
+    {
+        Flushes = [.. Noted.Select(other => other.Id == flush.Id ? flush : other)];
+        _links.Save(flush);
+    }
+
+    private void Forget(NotedFlush flush)
+    {
+        _links.Delete(flush);
+        Flushes = [.. Noted.Where(other => other.Id != flush.Id)];
     }
 
     private async Task<string?> ReadSlotsAsync()

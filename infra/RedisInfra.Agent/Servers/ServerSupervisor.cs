@@ -84,8 +84,11 @@ internal class ServerSupervisor : RedisSupervisor
     {
         var reply = call switch
         {
-            AgentCall.SendFlushed send => _flushes.Send(send.Bytes),
-            AgentCall.ForgetFlush => await _flushes.ForgetAsync(),
+            AgentCall.SendFlushed send => _flushes.Send(send.Id),
+            AgentCall.ForgetFlush forget => await _flushes.ForgetAsync(forget),
+            AgentCall.ExpectFlush => await _flushes.ExpectAsync(),
+            AgentCall.CheckHealth or AgentCall.Describe =>
+                await base.AnswerAsync(call) with { Flushes = _flushes.Flushes },
             AgentCall.AbandonRestore => await _headroom.DeleteMarkerAsync(),
             _ => await base.AnswerAsync(call),
         };
@@ -109,7 +112,7 @@ internal class ServerSupervisor : RedisSupervisor
 
     protected override async Task<HealthReport> CheckHealthAsync()
     {
-        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report, Flush = _flushes.Flush };
+        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report };
         // A server whose writers are only slowed doesn't refuse writes.
         var waitsForItsTurn = report is { WriteError: HealthReport.NoAnswerToWrite, MemoryGuard.IsSlowing: true };
         return waitsForItsTurn ? report with { WriteError = null } : report;

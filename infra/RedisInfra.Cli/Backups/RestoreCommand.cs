@@ -28,8 +28,12 @@ internal sealed class RestoreCommand(IAnsiConsole console)
         AllowMultipleArgumentsPerToken = true,
     };
 
-    private readonly Option<bool> _beforeFlush =
-        new("--before-flush") { Description = "Restore every write up to a FLUSHALL or FLUSHDB of the last day." };
+    private readonly Option<string?> _beforeFlush = new("--before-flush")
+    {
+        Description = "Restore every write up to a FLUSHALL or FLUSHDB of the last day. An id chooses among several.",
+        HelpName = "id",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
 
     private readonly Option<bool> _abandon =
         new("--abandon") { Description = "Give up an unfinished restore. The keys that it has written stay." };
@@ -90,8 +94,13 @@ internal sealed class RestoreCommand(IAnsiConsole console)
             Backups = deployed.Backups.FirstOrDefault(backups => backups.Name == restore.Name),
         };
         var scope = new RestoreScope { Shards = Distinct(_shards), Databases = Distinct(_databases) };
-        var options = new RestoreOptions(
-            parsed.GetValue(_backup), parsed.GetValue(_beforeFlush), parsed.GetValue(_files) ?? [], scope);
+        var options = new RestoreOptions(scope)
+        {
+            Backup = parsed.GetValue(_backup),
+            Files = parsed.GetValue(_files) ?? [],
+            BeforeFlush = parsed.GetResult(_beforeFlush) is { Implicit: false },
+            FlushId = parsed.GetValue(_beforeFlush),
+        };
         if (parsed.GetValue(_abandon))
             await run.AbandonAsync(cancellationToken);
         else if (parsed.GetValue(_forgetFlush))

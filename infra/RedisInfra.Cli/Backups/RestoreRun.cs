@@ -1,14 +1,11 @@
-using System.Security.Cryptography;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Placement;
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Restores;
-using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -16,14 +13,23 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Backups;
 
 /// <summary>The options of <c>redisinfra restore</c> that say what to restore.</summary>
-/// <param name="Backup">An id, or latest; null if the user has named no backup.</param>
-internal sealed record RestoreOptions(string? Backup, bool BeforeFlush, string[] Files, RestoreScope Scope)
+internal sealed record RestoreOptions(RestoreScope Scope)
 {
+    /// <summary>An id, or latest; null if the user has named no backup.</summary>
+    public string? Backup { get; init; }
+
+    public string[] Files { get; init; } = [];
+
+    public bool BeforeFlush { get; init; }
+
+    /// <summary>The flush to undo; null if the user has named none.</summary>
+    public string? FlushId { get; init; }
+
     public bool HasSource => Source != "";
 
     private string Source => this switch
     {
-        { BeforeFlush: true } => "--before-flush",
+        { BeforeFlush: true } => $"--before-flush {FlushId}".TrimEnd(),
         { Backup: not null } => $"--backup {Backup}",
         { Files: [_, ..] } => $"--files {string.Join(' ', Files)}",
         _ => "",
@@ -52,20 +58,18 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
             throw Locked(unfinished);
 
         var record = unfinished ?? await PlanAsync(options, cancellationToken);
-        Show(record.HasBegun
-            ? $"The restore of {record.Plan.Summary} continues."
-            : $"Restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}.");
-        foreach (var warning in record.Plan.Warnings)
-            Show(warning);
-        if (record.Plan.Loss is { } loss)
-            Show($"The restore loses {loss}.");
+        ShowPlan(record);
         await _approval.RequireYesAsync(Name, "Restore these keys?", cancellationToken);
 
         // Somebody else may have been quicker to answer.
         if (unfinished is null && await inputs.ReadRecordAsync(deployment.Client, cancellationToken) is { } other)
             throw Locked(other);
-        Show(await RunJobAsync(record, cancellationToken));
-        await ForgetUndoneAsync(record.Choice!, cancellationToken);
+        for (var current = record; current is not null; current = current.Next)
+        {
+            Show(await RunJobAsync(current, cancellationToken));
+            await _servers.ForgetAsync(current.Choice!.Undone, cancellationToken);
+        }
+
         if (Backups is not null)
             Show($"Once you have checked the data, back it up: redisinfra backup run {Name}");
     }
@@ -83,7 +87,7 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
         Show($"Gives up the restore {subject}. New backups will have only the keys that are there.");
         await _approval.RequireYesAsync(Name, "Give the restore up?", cancellationToken);
         await inputs.AbandonAsync(deployment.Client, cancellationToken);
-        if (await _servers.TellAsync(new AgentCall.AbandonRestore(), pods: null, cancellationToken) is [_, ..] failed)
+        if (await _servers.TellAsync(new AgentCall.AbandonRestore(), cancellationToken) is [_, ..] failed)
             Show($"These servers may keep the raised maxmemory of a restore: {Amounts.List(failed)}.");
         var isDeclared = record.Value is { Choice: null };
         Show(isDeclared ? "The restore has ended. Remove restore, and run up." : "The restore has ended.");
@@ -93,110 +97,35 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
     {
         if (await inputs.ReadRecordAsync(deployment.Client, cancellationToken) is { Choice.Flushed.Count: > 0 } record)
             throw Locked(record);
-        var (found, _) = await _servers.FindFlushesAsync(cancellationToken);
-        ShowFlushes(found);
+        var found = RestoreSources.LossesOf(await _servers.FindFlushesAsync(cancellationToken));
+        foreach (var line in Excerpt.Lines(FlushUndo.Describe(found)))
+            Show(line);
         await _approval.RequireYesAsync(Name, "Forget the keys from before a flush for good?", cancellationToken);
-        if (await _servers.TellAsync(new AgentCall.ForgetFlush(), pods: null, cancellationToken) is [_, ..] failed)
+        if (await _servers.TellAsync(new AgentCall.ForgetFlush(Id: null), cancellationToken) is [_, ..] failed)
             throw new IOException($"These servers may still have files: {Amounts.List(failed)}. Try again later.");
         Show(found.Count > 0 ? "The files from before the flush are deleted." : "No server keeps a flush.");
     }
 
     private async Task<RestoreRecord> PlanAsync(RestoreOptions options, CancellationToken cancellationToken)
     {
-        if (options.Scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
-            throw new DiagnosticException(unknown);
-
-        var (found, unanswered) = await _servers.FindFlushesAsync(cancellationToken);
-        ShowFlushes(found);
-        if (unanswered.Count > 0)
-            Show($"These servers couldn't be asked for a flush: {Amounts.List(unanswered)}.");
-        var flushes = FlushUndo.Choose(found, options.Scope.Shards);
-        if (!options.HasSource)
-            options = await ChooseSourceAsync(options, flushes, cancellationToken);
-
-        var (plan, choice) = options.BeforeFlush
-            ? await PlanFlushAsync(flushes, options.Scope, cancellationToken)
-            : await PlanBackupAsync(options, flushes, cancellationToken);
-        var errors = inputs.Spec.Limits.CheckRestore(inputs.Id, plan, serverMemory: null).ToList();
-        if (errors.Exists(finding => finding.Severity == Severity.Error))
-            throw new DiagnosticException(errors);
-        return new($"{options}", plan with { Run = $"{Guid.NewGuid():N}" })
-        {
-            Choice = choice with { Token = RandomNumberGenerator.GetBytes(BackupTransfer.TokenBytes) },
-        };
+        var members = await _servers.FindFlushesAsync(cancellationToken);
+        var planning = new RestorePlanning(console, deployment.Client, inputs, Name, Backups);
+        return await planning.PlanAsync(options, members, yes, cancellationToken);
     }
 
-    /// <summary>Lists the backups, and proposes the newest source.</summary>
-    private async Task<RestoreOptions> ChooseSourceAsync(
-        RestoreOptions options, List<PodFlush> flushes, CancellationToken cancellationToken)
+    private void ShowPlan(RestoreRecord record)
     {
-        if (Backups is not null)
-            BackupTable.Show(console, await ListBackupsAsync(cancellationToken));
-        if (flushes.Count == 0)
-        {
-            Show("No server keeps a flush of the last day.");
-            return options with { Backup = RestoreRequest.Latest };
-        }
+        Show(record.HasBegun ? $"The restore of {record.Plan.Summary} continues." : Announce(record.Plan));
+        var later = record.Later.Select(step => step.Plan).ToList();
+        later.ForEach(plan => Show(Announce(plan)));
 
-        // The flush may have been on purpose, and have nothing to do with the loss.
-        if (yes)
-        {
-            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
-                Name, "Nothing was written, because there was a flush, and no source is named.",
-                remedy: "Add --before-flush or --backup ID."));
-        }
+        var plans = later.Prepend(record.Plan).ToList();
+        foreach (var warning in plans.SelectMany(plan => plan.Warnings).Distinct())
+            Show(warning);
+        foreach (var loss in plans.Select(plan => plan.Loss).OfType<string>())
+            Show($"The restore loses {loss}.");
 
-        return options with { BeforeFlush = true };
-    }
-
-    private async Task<(RestorePlan, RestoreChoice)> PlanFlushAsync(
-        List<PodFlush> flushes, RestoreScope scope, CancellationToken cancellationToken)
-    {
-        var lost = flushes.FindAll(entry => !entry.Flush.IsKept());
-        if (flushes.Count > 0 && lost.Count == 0)
-            return FlushUndo.Plan(inputs.Settings, flushes, scope.Databases);
-
-        var kept = new RestoreScope { Shards = [.. flushes.Except(lost).Select(entry => entry.Shard)] };
-        if (kept.IsPartial())
-            Show($"The AOF of {kept.Describe()} is kept. To restore only that, add{FlushUndo.OptionsOf(kept)}.");
-        throw new DiagnosticException(FlushUndo.Refusal(Name, lost, await ListBackupsAsync(cancellationToken)));
-    }
-
-    private async Task<(RestorePlan, RestoreChoice)> PlanBackupAsync(
-        RestoreOptions options, List<PodFlush> flushes, CancellationToken cancellationToken)
-    {
-        if (Backups is null)
-        {
-            throw new DiagnosticException(SharedErrors.NoUsableBackup.At(
-                Name, "The deployment has no backup storage.", remedy: "Declare backups, and run up."));
-        }
-
-        if (flushes.Exists(entry => entry.Flush.IsKept()))
-            Show("A restore never overwrites a key, so --before-flush can't bring newer values back afterwards.");
-        // Without any limit, the Job would refuse servers that have keys.
-        var allShards = new RestoreScope { Shards = [.. Enumerable.Range(0, inputs.Settings.CountShards())] };
-        var choice = new RestoreChoice(options.Scope.IsPartial() ? options.Scope : allShards) { Files = options.Files };
-        var settings = choice.AddTo(inputs.Settings);
-        var job = inputs.Job.With(settings with { Restore = settings.Restore! with { Backup = options.Backup } });
-        return (await ReadAsync<RestorePlan>(job, BackupLayout.PlanCommand, cancellationToken), choice);
-    }
-
-    private async Task<List<BackupRow>> ListBackupsAsync(CancellationToken cancellationToken)
-    {
-        if (Backups is null)
-            return [];
-        var job = BackupJob.From(await Backups.GetAsync(deployment.Client, Backups.CronJob, cancellationToken));
-        var list = await ReadAsync<BackupList>(job with { Owner = null }, BackupLayout.ListCommand, cancellationToken);
-        return [.. list.Backups];
-    }
-
-    private async Task<T> ReadAsync<T>(BackupJob job, string command, CancellationToken cancellationToken)
-        where T : class, IDocument
-    {
-        var result = await JobProgress.ShowAsync(
-            console, hasBar: true,
-            progress => job.RunAsync(deployment.Client, [command], progress.Report, cancellationToken));
-        return Document.Read<T>(result.Reason).OrFail("The Job's result")!;
+        static string Announce(RestorePlan plan) => $"Restores {plan.Summary}, in about {Amounts.About(plan.Time)}.";
     }
 
     private async Task<string> RunJobAsync(RestoreRecord record, CancellationToken cancellationToken)
@@ -223,32 +152,6 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
             job = job with { Receive = (tunnel, token) => _servers.RelayAsync(choice, tunnel, progress, token) };
             return job.RunAsync(deployment.Client, [command], progress.Report, cancellationToken);
         });
-    }
-
-    /// <summary>The files of an undone flush would keep the agents from saving the next flush.</summary>
-    private async Task ForgetUndoneAsync(RestoreChoice choice, CancellationToken cancellationToken)
-    {
-        var shards = choice.Flushed.Select(file => FlushUndo.ShardOf(inputs.Settings, file.Name)).ToList();
-        if (shards.Count == 0)
-            return;
-        var (found, _) = await _servers.FindFlushesAsync(cancellationToken);
-        var pods = found.Where(entry => shards.Contains(entry.Shard))
-            .ToLookup(entry => FlushUndo.IsUndone(entry.Flush, choice.Scope, inputs.Settings), entry => entry.Pod);
-        await _servers.TellAsync(new AgentCall.ForgetFlush(), pods[true], cancellationToken);
-        if (pods[false].Any())
-        {
-            Show("The AOF stays for the other databases, and so the next flush couldn't be undone. When you have all "
-                + $"that you need, run: redisinfra restore {Name} --forget-flush");
-        }
-    }
-
-    private void ShowFlushes(List<PodFlush> found)
-    {
-        var lines = FlushUndo.Choose(found, shards: []).Select(entry =>
-            $"Shard {entry.Shard}: {entry.Flush.Describe()}; "
-            + $"{entry.Flush.WhyNotKept ?? $"{entry.Pod} has kept its AOF"}.");
-        foreach (var line in Excerpt.Lines(lines))
-            Show(line);
     }
 
     private DiagnosticException Locked(RestoreRecord record) =>

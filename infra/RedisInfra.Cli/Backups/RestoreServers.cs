@@ -14,24 +14,35 @@ namespace RedisInfra.Cli.Backups;
 /// <summary>The agents of the servers that a restore fills.</summary>
 internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs inputs)
 {
-    /// <summary>The flushes that agents have noted, and a clause for each agent that hasn't answered.</summary>
-    public async Task<(List<PodFlush> Flushes, List<string> Unanswered)> FindFlushesAsync(
-        CancellationToken cancellationToken)
+    /// <summary>Asks all members. A declared shard without a pod gets a member that hasn't answered.</summary>
+    public async Task<List<MemberFlushes>> FindFlushesAsync(CancellationToken cancellationToken)
     {
-        var pods = await ListPodsAsync(cancellationToken);
-        var replies = await CallAsync(pods, new AgentCall.CheckHealth(), cancellationToken);
-        var flushes =
-            from entry in replies
-            where entry.Reply.Health?.Flush is not null
-            select new PodFlush(entry.Pod, FlushUndo.ShardOf(inputs.Settings, entry.Pod), entry.Reply.Health!.Flush!);
-        return ([.. flushes], FailuresIn(replies));
+        var replies = await CallAsync(new AgentCall.CheckHealth(), cancellationToken);
+        var members = replies.Select(entry => ToMember(entry.Pod, entry.Reply)).Where(member => member.Shard >= 0);
+        var absent = inputs.Settings.ShardNames().Select(
+            (name, shard) => new MemberFlushes(name, shard, Flushes: null) { Why = "it has no running pod" });
+        return [.. members, .. absent.ExceptBy(members.Select(member => member.Shard), member => member.Shard)];
+
+        MemberFlushes ToMember(string pod, AgentReply reply) =>
+            new(pod, FlushUndo.ShardOf(inputs.Settings, pod), reply.Flushes)
+            {
+                Why = reply.Outcome == AgentOutcome.Done ? "its agent hasn't read its volume yet" : reply.Message,
+            };
     }
 
-    /// <param name="pods">Null for all servers.</param>
+    /// <summary>Sends a call to all servers.</summary>
     /// <returns>A clause for each agent that hasn't done it.</returns>
-    public async Task<List<string>> TellAsync(
-        AgentCall call, IEnumerable<string>? pods, CancellationToken cancellationToken) =>
-        FailuresIn(await CallAsync(pods ?? await ListPodsAsync(cancellationToken), call, cancellationToken));
+    public async Task<List<string>> TellAsync(AgentCall call, CancellationToken cancellationToken) =>
+    [
+        .. from entry in await CallAsync(call, cancellationToken)
+           where entry.Reply.Outcome != AgentOutcome.Done
+           select $"{entry.Pod} ({entry.Reply.Message})",
+    ];
+
+    /// <summary>An agent that doesn't answer keeps its files until they expire, which does no harm.</summary>
+    public Task ForgetAsync(IEnumerable<UndoneFlush> undone, CancellationToken cancellationToken) =>
+        Task.WhenAll(undone.Select(flush => deployment.CallAsync(
+            flush.Pod, new AgentCall.ForgetFlush(flush.Id) { Databases = flush.Databases }, cancellationToken)));
 
     /// <summary>Passes the kept AOFs from the agents to the Job. They are never stored on this machine.</summary>
     public async Task RelayAsync(
@@ -42,14 +53,15 @@ internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs in
         var sent = 0L;
         foreach (var file in choice.Flushed)
         {
-            progress.Report($"sending the AOF of {file.Name}, {Amounts.Bytes(file.Bytes)}");
-            var pod = await deployment.Client.GetAsync<V1Pod>(null, file.Name, cancellationToken)
-                ?? throw new IOException($"the pod {file.Name} doesn't exist");
+            var (name, flushId) = (file.Name.Split('/')[0], file.Name.Split('/')[1]);
+            progress.Report($"sending the AOF of {name}, {Amounts.Bytes(file.Bytes)}");
+            var pod = await deployment.Client.GetAsync<V1Pod>(null, name, cancellationToken)
+                ?? throw new IOException($"the pod {name} doesn't exist");
             var reply = await deployment.Client.CallAsync(
-                PodAgent.From(pod), new AgentCall.SendFlushed(file.Bytes),
+                PodAgent.From(pod), new AgentCall.SendFlushed(flushId),
                 agent => StreamCopy.ExactlyAsync(agent, job, file.Bytes, Count, cancellationToken), cancellationToken);
             if (reply.Outcome != AgentOutcome.Done)
-                throw new IOException($"{file.Name} doesn't send its AOF: {reply.Message}");
+                throw new IOException($"{name} doesn't send its AOF: {reply.Message}");
         }
 
         await job.ReadExactlyAsync(new byte[1], cancellationToken);
@@ -57,15 +69,12 @@ internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs in
         void Count(int bytes) => progress.ReportShare((sent += bytes) / total);
     }
 
-    private static List<string> FailuresIn(IEnumerable<(string Pod, AgentReply Reply)> replies) =>
-    [
-        .. replies.Where(entry => entry.Reply.Outcome != AgentOutcome.Done)
-            .Select(entry => $"{entry.Pod} ({entry.Reply.Message})"),
-    ];
-
-    private Task<(string Pod, AgentReply Reply)[]> CallAsync(
-        IEnumerable<string> pods, AgentCall call, CancellationToken cancellationToken) =>
-        Task.WhenAll(pods.Select(async pod => (pod, await deployment.CallAsync(pod, call, cancellationToken))));
+    private async Task<(string Pod, AgentReply Reply)[]> CallAsync(AgentCall call, CancellationToken cancellationToken)
+    {
+        var pods = await ListPodsAsync(cancellationToken);
+        return await Task.WhenAll(
+            pods.Select(async pod => (pod, await deployment.CallAsync(pod, call, cancellationToken))));
+    }
 
     /// <summary>The declared pods count even if they are missing, because their volumes may have files.</summary>
     private async Task<IEnumerable<string>> ListPodsAsync(CancellationToken cancellationToken)

@@ -97,6 +97,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         var cluster = await UpdateCluster.FindAsync(guard, run, verb, yes, overrides, cancellationToken);
         if (!IsPreviewOnly && await run.RecoverAsync(cluster.Answers, cancellationToken))
             state = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
+        if (verb == "destroy" && cluster.Answers)
+            await MentionFlushesAsync(state, cancellationToken);
 
         for (var previews = 1; previews <= MaxPreviews; previews++)
         {
@@ -126,6 +128,13 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         }
 
         throw StackRun.OtherRun("Another run keeps changing the stack.");
+    }
+
+    private static async Task MentionFlushesAsync(JsonNode state, CancellationToken cancellationToken)
+    {
+        var deployments = DeployedComponent.AllIn(StateResource.AllIn(state));
+        foreach (var sentence in await DestroyedFlushes.DescribeAsync(deployments, cancellationToken))
+            Terminal.Report(sentence);
     }
 
     /// <summary>Compares the Kubernetes objects with the state, for up and preview.</summary>

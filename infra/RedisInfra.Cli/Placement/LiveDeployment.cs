@@ -4,6 +4,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Rollout;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -34,6 +35,10 @@ internal sealed class LiveDeployment(
 
     /// <summary>How long to wait for a pod to become ready.</summary>
     public TimeSpan StartTimeout => declaration.StartTimeout ?? ReadinessOptions.DefaultTimeout;
+
+    /// <summary>Whether all of its servers are declared as caches, which may lose any key.</summary>
+    public bool IsCache => deployed.Restores.All(
+        restore => Consent.Words(restore.Spec.Settings.Restore!.AllowDataLoss).Contains(Consent.Always));
 
     public KubeClient Client => client;
 

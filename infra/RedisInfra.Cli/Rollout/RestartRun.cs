@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Cli.Placement;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
@@ -58,6 +59,12 @@ internal sealed class RestartRun(
     {
         if (await FindObstaclesAsync(observation, plan.FirstOrDefault(), cancellationToken) is [_, ..] obstacles)
             throw new DiagnosticException([RolloutErrors.RestartNotSafe.At(deployment.Name), .. obstacles]);
+
+        var erased = observation.Pods.Where(pod => pod.IsEphemeral).Select(pod => pod.Name)
+            .Intersect(plan.Select(pod => pod.Name));
+        var lost = KeptFlushes.LostWith([.. erased], observation.Pods.Select(pod => (pod.Name, pod.Agent?.Flushes)));
+        if (!deployment.IsCache && KeptFlushes.RiskOf(deployment.Name, lost) is { } risk)
+            throw new DiagnosticException(risk.Finding);
 
         // While a pod is broken, the other pods may lack the copy that its restart gives them back.
         var checkable = plan is [{ IsReady: false } broken, ..] ? [broken] : plan;

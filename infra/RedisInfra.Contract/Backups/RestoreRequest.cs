@@ -19,7 +19,7 @@ public sealed record RestoreRequest
     /// <summary>The paths of plain RDB files in the folder; empty for a <see cref="Backup"/>.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
-    /// <summary>The AOFs up to a flush, each named after the pod that has it; empty for other restores.</summary>
+    /// <summary>The AOFs up to a flush, each named "POD/FLUSH-ID"; empty for other restores.</summary>
     public IReadOnlyList<BackupFile> Flushed { get; init; } = [];
 
     /// <summary>The <see cref="BackupTransfer.Digest"/> of the token that must come before those AOFs.</summary>

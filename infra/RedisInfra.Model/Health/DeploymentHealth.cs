@@ -108,7 +108,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. OrphanRules.Check(declaration, observation, roster),
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
-            .. workingPods.Select(pod => FlushNotes.For(declaration, pod)).OfType<Finding>(),
+            .. FlushNotes.Find(declaration, workingPods),
             .. ServerRules.FindDisconnectedProxies(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),

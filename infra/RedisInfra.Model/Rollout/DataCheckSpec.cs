@@ -49,6 +49,9 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// <inheritdoc cref="DeclaredServers.Persists"/>
     public bool Persists { get; init; }
 
+    /// <summary>True for Redis servers whose AOF is switched off; otherwise null.</summary>
+    public bool? HasNoAof { get; init; }
+
     /// <inheritdoc cref="ServerLimits.HasReplicas"/>
     public bool HasReplicas { get; init; }
 
@@ -74,6 +77,7 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
         Databases = Databases,
         Masters = Masters,
         Persists = Persists,
+        HasAof = HasNoAof is not true,
         Folder = Volumes.Where(volume => volume.IsEphemeral).Min(volume => (long?)(volume.SizeLimit ?? long.MaxValue)),
         HasReplicas = HasReplicas,
         IsDeployment = Kind == "Deployment",

@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Contract.Servers;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -33,6 +34,7 @@ public static class DataRules
         Risk?[] risks =
         [
             CheckEmptyRestart(subject, declared, restarting.Where(server => !server.MayStay)),
+            CheckFlushes(subject, declared, servers),
             MemoryRules.Check(subject, declared, resized, servers),
             MemoryRules.CheckUnmeasured(subject, declared, resized),
             CheckFormat(subject, declared, loading),
@@ -190,6 +192,17 @@ public static class DataRules
 
         var durability = declared.IsOnVolume ? Durability.Volume : Durability.None;
         return !PodDeletion.IsAllowed(durability, pod with { IsLossAllowed = true }, []);
+    }
+
+    /// <summary>A server whose keys are lost has a risk of its own, and its consent covers all of its data.</summary>
+    private static Risk? CheckFlushes(string subject, DeclaredServers declared, IEnumerable<RunningServer> servers)
+    {
+        var erased = servers.Where(server => server is { Restarts: true, MayStay: false })
+            .Where(server => server.Pod.IsEphemeral || !declared.HasAof)
+            .Where(server => !(StartsEmpty(declared, server) && MayHaveData(server.Pod)));
+        var members = servers.Select(server => (server.Pod.Name, server.Pod.Server.Flushes));
+        var lost = KeptFlushes.LostWith([.. erased.Select(server => server.Pod.Name)], members);
+        return KeptFlushes.RiskOf(subject, lost);
     }
 
     private static bool MayHaveData(PodData pod) =>

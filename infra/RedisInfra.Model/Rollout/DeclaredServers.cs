@@ -15,6 +15,9 @@ public sealed record DeclaredServers : ServerLimits
     /// <summary>Whether the servers write their data to files.</summary>
     public bool Persists { get; init; }
 
+    /// <summary>Whether they keep their AOF, with the flushes in its folder.</summary>
+    public bool HasAof { get; init; } = true;
+
     /// <summary>
     /// The size limit in bytes of the ephemeral data volume, which is deleted with the pod. long.MaxValue if it has no
     /// limit; null if the files are on a volume that outlives the pod.

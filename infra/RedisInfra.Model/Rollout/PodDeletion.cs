@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Rollout;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
@@ -62,6 +63,7 @@ public static class PodDeletion
         // A member of a Redis Cluster that owns slots has been given them after its drain.
         RedisServer { Slots.Count: > 0 and < SlotRange.SlotCount } => false,
         _ when isDrained => true,
+        _ when KeepsFlush(pod) => false,
         RedisServer server => server is { IsEmpty: true, IsLoading: false, Slots.IsEmpty: true },
         Stopped => !pod.WasReady,
         _ => false,
@@ -126,8 +128,12 @@ public static class PodDeletion
             remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
                 + "keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
 
+    private static bool KeepsFlush(PodData pod) =>
+        KeptFlushes.LostWith([pod.Name], [(pod.Name, pod.Server.Flushes)]).Count > 0;
+
     private static string WhyNeeded(PodData pod) => pod.Server switch
     {
+        RedisServer { IsEmpty: true } when KeepsFlush(pod) => $"{pod.Name} keeps the keys from before a flush",
         RedisServer { IsLoading: false } server => $"{pod.Name} has {Amounts.Count(server.Summary.Keys, "key")}",
         _ => $"{pod.Name} doesn't say what it has",
     };

@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Redis.ClusterNodes;
@@ -13,13 +14,17 @@ public abstract record ServerData
     {
     }
 
+    /// <inheritdoc cref="AgentReply.Flushes"/>
+    public IReadOnlyList<NotedFlush>? Flushes { get; init; }
+
     /// <summary>What the server holds, according to a reply to <see cref="AgentCall.Describe"/>.</summary>
     public static ServerData FromReply(AgentReply reply)
     {
         if (reply.Server is not null)
-            return From(reply.Server);
+            return From(reply.Server) with { Flushes = reply.Flushes };
 
-        return reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Unreachable(reply.Message);
+        ServerData server = reply.Outcome == AgentOutcome.NoServer ? new Stopped() : new Unreachable(reply.Message);
+        return server with { Flushes = reply.Flushes };
     }
 
     /// <summary>Reads what an agent reports about its running server.</summary>

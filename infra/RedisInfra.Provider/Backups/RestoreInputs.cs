@@ -77,8 +77,8 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
     }
 
     /// <summary>
-    /// Records that the restore has begun, lets its Job run, and deletes the record. The Job outlives a process that is
-    /// killed, and the next run waits for that Job.
+    /// Records that the restore has begun, lets its Job run, and replaces the record by the next one, if any. The Job
+    /// outlives a process that is killed, and the next run waits for that Job.
     /// </summary>
     /// <returns>The summary of the Job.</returns>
     /// <exception cref="DiagnosticException">The Job has failed.</exception>
@@ -93,7 +93,10 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
         try
         {
             var result = await runJob(JobFor(record));
-            await client.DeleteAsync(RecordRef, cancellationToken);
+            if (record.Next is { } next)
+                await WriteAsync(client, next, cancellationToken);
+            else
+                await client.DeleteAsync(RecordRef, cancellationToken);
             await client.DeleteAsync(JobRef, cancellationToken);
             return result.Reason;
         }
@@ -132,4 +135,13 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan) : IDocume
 
     /// <summary>What <c>redisinfra restore</c> has chosen; null for the restore of a stack file.</summary>
     public RestoreChoice? Choice { get; init; }
+
+    /// <summary>The Jobs that follow, if the keys have several sources.</summary>
+    public IReadOnlyList<RestoreStep> Later { get; init; } = [];
+
+    /// <summary>The record once the Job has succeeded; null if it was the last Job.</summary>
+    public RestoreRecord? Next => Later.Count == 0 ? null : For(Request, Later);
+
+    public static RestoreRecord For(string request, IReadOnlyList<RestoreStep> steps) =>
+        new(request, steps[0].Plan) { Choice = steps[0].Choice, Later = [.. steps.Skip(1)] };
 }

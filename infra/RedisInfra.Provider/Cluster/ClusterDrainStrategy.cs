@@ -53,7 +53,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         return Task.FromResult(bag);
     }
 
-    protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewDrainAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         await Environment.TryAsync(
             Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(Environment, change, deadline),
@@ -161,7 +161,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             Report = message => Log.Progress(urn, message),
             StepDone = step => Log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(Log, change),
-            Agents = session.Client?.Switchovers(Environment),
+            CallAgent = session.Client?.Agents(Environment),
         };
         var target = await ShownMoves.OfDrain(Environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
         request = request with { Target = target };

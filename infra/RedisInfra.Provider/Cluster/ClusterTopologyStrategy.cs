@@ -211,6 +211,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var former = new ClusterFormer(session.Connections, desired, new FormerOptions
         {
             Timeout = change.TimeoutOr(s_timeout),
+            CallAgent = session.Client?.Agents(environment),
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });

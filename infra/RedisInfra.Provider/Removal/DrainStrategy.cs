@@ -20,11 +20,23 @@ internal abstract class DrainStrategy<TSpec>(ProviderEnvironment environment, En
     /// <summary>Moves keys, roles and votes away from the members that are no longer declared.</summary>
     protected abstract Task DrainAsync(Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken);
 
+    /// <summary>Shows what <see cref="DrainAsync"/> would do.</summary>
+    protected abstract Task PreviewDrainAsync(
+        Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken);
+
     /// <summary>The pods with data.</summary>
     protected virtual IEnumerable<string> PodsOf(TSpec spec) => spec.Pods;
 
     /// <summary>The pods that a drain empties.</summary>
     protected virtual IEnumerable<string> LeavingPods(TSpec old, TSpec declared) => old.Pods.Except(declared.Pods);
+
+    protected sealed override async Task PreviewAsync(
+        Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken)
+    {
+        await PreviewDrainAsync(change, cancellationToken);
+        if (change.Inputs.Kubernetes is { Deployment: not null } settings)
+            await FlushesOf(change, settings).PreviewAsync(change.Urn, cancellationToken);
+    }
 
     /// <summary>
     /// Only a drain that has succeeded releases pods, and no release of an earlier run outlasts its start.
@@ -38,13 +50,23 @@ internal abstract class DrainStrategy<TSpec>(ProviderEnvironment environment, En
             return;
         }
 
-        var declared = change.Inputs.Spec;
-        List<string> leaving = change.OldInputs is { } old ? [.. LeavingPods(old.Spec, declared)] : [];
+        var leaving = LeavingIn(change);
         var record = new ReleaseRecord(environment, settings);
-        await record.RevokeAsync([.. PodsOf(declared), .. leaving], cancellationToken);
+        await record.RevokeAsync([.. PodsOf(change.Inputs.Spec), .. leaving], cancellationToken);
+        var flushes = FlushesOf(change, settings);
+        await flushes.RefuseAsync(cancellationToken);
         await DrainAsync(change, cancellationToken);
+        // A drain can take hours, in which clients can flush.
+        await flushes.RefuseAsync(cancellationToken);
         await _pvcs.ReleaseAsync(settings, leaving, cancellationToken);
     }
+
+    private List<string> LeavingIn(Change<TopologyInputs<TSpec>> change) =>
+        change.OldInputs is { } old ? [.. LeavingPods(old.Spec, change.Inputs.Spec)] : [];
+
+    private LeavingFlushes FlushesOf(Change<TopologyInputs<TSpec>> change, KubernetesSettings settings) => new(
+        environment, log, settings, change.Inputs.Where, change.Inputs.AllowDataLoss ?? "", LeavingIn(change),
+        staying: [.. PodsOf(change.Inputs.Spec)]);
 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(PropertyBag bag)
     {

@@ -19,7 +19,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
     protected override bool IsIdentifiedByName => true;
 
-    protected override async Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewDrainAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;

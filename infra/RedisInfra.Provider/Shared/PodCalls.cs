@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Admin.Placement;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -52,16 +54,30 @@ internal static class PodCalls
         }
     }
 
-    /// <summary>Makes switchovers with the agents in these pods.</summary>
-    public static AgentSwitchover Switchovers(this IKubeClient client, ProviderEnvironment environment)
+    /// <summary>Asks the agents of the Redis servers among these pods for their flushes; null for no answer.</summary>
+    public static async Task<List<(string Pod, IReadOnlyList<NotedFlush>? Flushes)>> ReadFlushesAsync(
+        this ProviderEnvironment environment, IKubeClient client, IEnumerable<V1Pod> pods,
+        CancellationToken cancellationToken)
     {
-        return new(CallAgentAsync, environment.Time);
+        var servers = pods.Where(pod => pod.ServerContainer() == ServerContainers.Redis);
+        return [.. await Concurrently.SelectAsync(servers, ReadAsync)];
 
-        async Task<AgentReply> CallAgentAsync(string name, AgentCall call, CancellationToken cancellationToken) =>
-            await client.GetAsync<V1Pod>(null, name, cancellationToken) is { } pod
-                ? await environment.CallAsync(client, pod, call, cancellationToken)
-                : new(AgentOutcome.Unavailable, "the pod doesn't exist");
+        async Task<(string, IReadOnlyList<NotedFlush>?)> ReadAsync(V1Pod pod)
+        {
+            var reply = await environment.CallAsync(client, pod, new AgentCall.Describe(), cancellationToken);
+            return (pod.Name(), reply.Flushes);
+        }
     }
+
+    /// <summary>Makes switchovers with the agents in these pods.</summary>
+    public static AgentSwitchover Switchovers(this IKubeClient client, ProviderEnvironment environment) =>
+        new(client.Agents(environment), environment.Time);
+
+    /// <summary>Reaches the agents in these pods by the names of the pods.</summary>
+    public static AgentCaller Agents(this IKubeClient client, ProviderEnvironment environment) =>
+        async (name, call, cancellationToken) => await client.GetAsync<V1Pod>(null, name, cancellationToken) is { } pod
+            ? await environment.CallAsync(client, pod, call, cancellationToken)
+            : new(AgentOutcome.Unavailable, "the pod doesn't exist");
 
     /// <summary>
     /// Makes the kubelet write the current content of Secrets into a pod now, instead of within two minutes.

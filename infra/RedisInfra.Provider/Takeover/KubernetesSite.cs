@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
@@ -29,6 +30,9 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
     /// so the API server refuses them if somebody else has changed the record.
     /// </summary>
     private JsonObject? _known;
+
+    /// <summary>Reaches the agents of the target; null for a site that never empties the target.</summary>
+    public AgentCaller? CallAgent { get; init; }
 
     private KubernetesSettings Own => inputs.Kubernetes;
 
@@ -63,7 +67,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         {
             var directory = await client.DirectoryAsync(Own.Namespace, cancellationToken);
             var access = await OfDeploymentAsync(directory, Own.Deployment!, cancellationToken);
-            return (access, ServerSeeds.OfDeployment(directory, Own.Deployment!));
+            return (access with { CallAgent = CallAgent }, ServerSeeds.OfDeployment(directory, Own.Deployment!));
         });
 
     public Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>

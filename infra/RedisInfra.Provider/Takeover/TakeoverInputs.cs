@@ -40,7 +40,8 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
         CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
-        var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
+        var site = new KubernetesSite(client, this, environment.Time) { CallAgent = client.Agents(environment) };
+        var run = new TakeoverRun(site, Request, environment.Time)
         {
             Report = urn is { } shown ? ProgressPace.Throttle<string>(text => log.Progress(shown, text)) : _ => { },
             Warn = warning => urn is { } resource ? log.WarnAsync(resource, $"{warning}") : Task.CompletedTask,

@@ -46,7 +46,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         return request.NewInputs;
     }
 
-    protected override async Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewDrainAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         change = WithChangeId(change);
         await RefuseAbsentPodsAsync(change, cancellationToken);

@@ -11,7 +11,7 @@ internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, En
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
-    protected override async Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewDrainAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
         await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
         if (Shrinks(change))

@@ -94,8 +94,9 @@ public static class AofFormat
                 {
                     SkipLine(file);
                 }
-                else if (ReadShortCommand(file, first) is { } command)
+                else
                 {
+                    var command = ReadShortCommand(file, first) ?? "";
                     visit?.Invoke(command, length);
                     isInTransaction = Is(command, "multi") || (isInTransaction && !Is(command, "exec"));
                 }

@@ -1,44 +1,55 @@
 namespace RedisInfra.Redis.Files;
 
-/// <summary>A FLUSHALL or FLUSHDB in a part of an AOF.</summary>
-/// <param name="Start">The position of the command, or of its transaction. A server can load the part up to it.</param>
+/// <summary>A FLUSHALL or FLUSHDB in an AOF.</summary>
+/// <param name="Start">The position of the command, or of its transaction. A server can load the AOF up to it.</param>
 /// <param name="Database">The database that it has emptied; null for all databases.</param>
-/// <param name="IsOwn">Whether RedisInfra has sent it.</param>
-public sealed record AofFlush(long Start, int? Database, bool IsOwn);
+/// <param name="Writes">The new commands between the previous flush and this flush, counted by database.</param>
+public sealed record AofFlush(long Start, int? Database, IReadOnlyDictionary<int, long> Writes);
 
-/// <summary>Finds the flushes in a part of an AOF that keeps growing. It reads each command only once.</summary>
+/// <summary>
+/// Finds the flushes in an AOF that keeps growing. It reads each command only once. All positions count from the start
+/// of the first part.
+/// </summary>
 public sealed class FlushFinder
 {
-    /// <summary>
-    /// FLUSHALL as RedisInfra spells it. Servers ignore the case, but keep it in the AOF and pass it to their replicas.
-    /// </summary>
-    public const string OwnFlush = "fLUSHALL";
-
+    private Dictionary<int, long> _writes = [];
     private long _position;
     private int _database;
 
-    /// <summary>The flushes that were appended since the last call.</summary>
-    public List<AofFlush> ReadOn(Stream part)
+    /// <summary>The flushes that were appended to a part since the last call.</summary>
+    /// <param name="part">The part that was read last, or a later part.</param>
+    /// <param name="offset">The length of the parts before it.</param>
+    /// <param name="known">The position from which commands are new.</param>
+    public List<AofFlush> ReadOn(Stream part, long offset, long known)
     {
+        if (_position <= known)
+            _writes = [];
+
         List<AofFlush> flushes = [];
-        part.Position = _position;
-        _position = AofFormat.ReadCommands(part, Visit).Length;
+        part.Position = Math.Max(0, _position - offset);
+        var length = AofFormat.ReadCommands(part, (command, start) => Visit(command, offset + start)).Length;
+        _position = Math.Max(_position, offset + length);
         return flushes;
 
         void Visit(string command, long start)
         {
-            var words = command.Split(' ');
-            switch (words[0].ToUpperInvariant())
+            var words = command.ToUpperInvariant().Split(' ');
+            if (words is ["SELECT", var number] && int.TryParse(number, out var database))
+                _database = database;
+            else if (start >= known)
+                VisitNew(words[0], start);
+        }
+
+        void VisitNew(string name, long start)
+        {
+            if (name is "FLUSHDB" or "FLUSHALL")
             {
-                case "SELECT" when int.TryParse(words[^1], out var database):
-                    _database = database;
-                    break;
-                case "FLUSHDB":
-                    flushes.Add(new(start, _database, IsOwn: false));
-                    break;
-                case "FLUSHALL":
-                    flushes.Add(new(start, Database: null, IsOwn: words[0] == OwnFlush));
-                    break;
+                flushes.Add(new(start, name == "FLUSHDB" ? _database : null, _writes));
+                _writes = [];
+            }
+            else if (name is not ("MULTI" or "EXEC"))
+            {
+                _writes[_database] = _writes.GetValueOrDefault(_database) + 1;
             }
         }
     }

@@ -68,7 +68,9 @@ public sealed class BackupJourney(Journey.State state) : Journey(state)
 
         (await page.RunAsync("redisinfra status")).Says($"RI7060 {Pod}", "redisinfra restore orders --before-flush");
         (await Project.RunAsync("events")).Says("was flushed");
-        (await page.RunAsync("redisinfra restore")).Succeeded().Says("before the flush of shard 2");
+        // The backup is newer than the flush, so the user must choose.
+        var flush = (await page.RunAsync("redisinfra restore")).Refused("database 0 of shard 2").Flushes.Single();
+        (await Project.RunAsync("restore", "orders", "--before-flush", flush, "--yes")).Succeeded();
 
         page.AssertAllCommandsRan();
         await AssertKeysAsync(s_early, "saved");

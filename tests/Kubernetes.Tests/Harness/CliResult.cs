@@ -6,6 +6,10 @@ internal sealed record CliResult(int Exit, string Output)
     /// <summary>The code with which a refused change can be allowed.</summary>
     public string Consent => Output.Split(' ').First(word => word.StartsWith("change-", StringComparison.Ordinal));
 
+    /// <summary>The ids of the flushes that a restore has listed, the oldest first.</summary>
+    public string[] Flushes =>
+        [.. Output.Split('\n').Select(line => line.Split(' ')).Where(words => words[0] == "Flush").Select(w => w[1])];
+
     /// <summary>Whether status is ok, or only at risk with these codes.</summary>
     public bool HasNoProblemExcept(params string[] risks) => Exit is 0 or 3 && Output.Split('\n')
         .Where(line => line.TrimEnd().EndsWith("(at risk)", StringComparison.Ordinal))

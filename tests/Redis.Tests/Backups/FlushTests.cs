@@ -6,12 +6,12 @@ using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Copying;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
@@ -110,12 +110,12 @@ public sealed class FlushTests : BackupTest
     public async Task DatabasesAreFlushedOneAfterAnother_OnlyTheseAreRestored()
     {
         await using var pod = await StartAsync(NewerServers.System);
-        await SendAsync(pod, "SET deleted 1|SELECT 2|SET later 1|SELECT 3|SET lost 1|FLUSHDB|SELECT 0|DEL deleted");
-        Assert.Equal([3], (await UntilNotedAsync(pod, flush => flush is not null))!.Databases);
-        await SendAsync(pod, "SELECT 2|FLUSHDB|SELECT 0");
-        await UntilNotedAsync(pod, flush => flush!.RepeatedAt is not null);
+        await SendAsync(pod, "SET deleted 1|SELECT 2|SET later old|SELECT 3|SET lost 1|FLUSHDB|SELECT 0|DEL deleted");
+        Assert.Equal([3], (await UntilNotedAsync(pod, count: 1))[0].Keys.Keys);
+        await SendAsync(pod, "SELECT 2|SET later 1|FLUSHDB|SELECT 0");
+        await UntilNotedAsync(pod, count: 2);
 
-        await UndoAsync(BackupTopology.Standalone, NewerServers.System, [[pod]]);
+        await UndoAsync(BackupTopology.Standalone, NewerServers.System, [[pod]], namesFirst: false);
 
         Assert.Equal("", await SendAsync(pod, "GET deleted"));
         Assert.Equal("1", await SendAsync(pod, "SELECT 3|GET lost"));
@@ -136,56 +136,53 @@ public sealed class FlushTests : BackupTest
             await client.WriteAsync(Encoding.ASCII.GetBytes($"{login}FLUSHALL\r\n"), Token);
         }
 
-        Assert.True((await UntilNotedAsync(pod, flush => flush is not null))!.IsKept());
+        Assert.True((await UntilNotedAsync(pod, count: 1))[0].IsKept());
     }
 
     [Fact]
-    public async Task RepeatedFlushes_AddNoFilesAndNoEvents_AndExpireADayAfterTheFirst()
+    public async Task RepeatedFlushes_AddNoFilesAndNoEvents_AndExpireAfterADay()
     {
         await using var pod = await StartAsync(NewerServers.System);
-        await SendAsync(pod, "SET a 1|FLUSHALL");
-        var noted = (await UntilNotedAsync(pod, flush => flush is not null))!;
-        await RewriteAsync(pod);
-        var keptBytes = KeptBytes();
-
-        for (var round = 0; round < 3; round++)
+        IReadOnlyList<NotedFlush> noted = [];
+        for (var round = 1; round <= 4; round++)
         {
             await UntilFollowedAsync(pod);
             await SendAsync(pod, "SET a 1|FLUSHALL");
-            noted = (await UntilNotedAsync(pod, flush => flush!.RepeatedAt != noted.RepeatedAt))!;
+            noted = await UntilNotedAsync(pod, flushes => flushes.Sum(flush => flush.Displaced + 1) == round);
             await RewriteAsync(pod);
         }
 
-        Assert.Equal(keptBytes, KeptBytes());
+        Assert.Equal(2, noted.Count);
+        Assert.Equal(noted.Select(flush => FolderOf(pod, flush)), Directory.GetDirectories(KeptFolder(pod)).Order());
         Assert.Single(pod.Log.Split('\n'), line => line.Contains("was flushed", StringComparison.Ordinal));
 
         await pod.StopAsync(Token);
-        var record = $"{KeptFolder(pod)}/flush.json";
-        var dayBefore = noted.Time - NotedFlush.Lifetime;
-        var text = await File.ReadAllTextAsync(record, Token);
-        await File.WriteAllTextAsync(record, text.Replace($"{noted.Time:s}", $"{dayBefore:s}"), Token);
+        var old = noted[0] with { Time = noted[0].Time - NotedFlush.Lifetime };
+        Directory.Move(FolderOf(pod, noted[0]), FolderOf(pod, old));
+        await File.WriteAllTextAsync($"{FolderOf(pod, old)}/flush.json", Document.Write(old), Token);
         await pod.StartAsync(new(), Token);
 
-        await UntilNotedAsync(pod, flush => flush is null && !Directory.Exists(KeptFolder(pod)));
-
-        long KeptBytes() => new DirectoryInfo(KeptFolder(pod)).GetFiles("appendonly.*").Sum(file => file.Length);
+        Assert.Equal(noted[1].Id, (await UntilNotedAsync(pod, count: 1))[0].Id);
+        Assert.False(Directory.Exists(FolderOf(pod, old)));
     }
 
     [Fact]
-    public async Task Files_AreErasedByOurOwnFlush_AndOnRequest_AndAnEmptyFlushIsNotKept()
+    public async Task OnlyAnAnnouncedOrEmptyFlushIsNotKept_AndOnlyARequestErasesFiles()
     {
         await using var pod = await StartAsync(NewerServers.System);
-        await SendAsync(pod, "FLUSHALL|SET a 1|FLUSHALL");
-        Assert.Null((await UntilNotedAsync(pod, flush => flush is not null))!.RepeatedAt);
+        await SendAsync(pod, "FLUSHALL|SET a 1|SELECT 1|SET a 1|fLUSHALL|SELECT 0");
+        var first = (await UntilNotedAsync(pod, count: 1))[0];
 
-        await SendAsync(pod, $"SET a 1|{FlushFinder.OwnFlush}");
-        await UntilNotedAsync(pod, flush => flush is null);
-        Assert.False(Directory.Exists(KeptFolder(pod)));
+        await pod.CallAsync(new AgentCall.ExpectFlush(), Token);
+        await SendAsync(pod, "SET a 1|FLUSHALL");
+        await pod.CallAsync(new AgentCall.ForgetFlush(first.Id) { Databases = [0] }, Token);
+        Assert.Equal([1], Assert.Single(await NotedAsync(pod)).Keys.Keys);
+        Assert.True(Directory.Exists(FolderOf(pod, first)));
 
         await SendAsync(pod, "SET a 1|FLUSHALL");
-        await pod.CallAsync(new AgentCall.ForgetFlush(), Token);
-        Assert.Null(await NotedAsync(pod));
-        Assert.False(Directory.Exists(KeptFolder(pod)));
+        await pod.CallAsync(new AgentCall.ForgetFlush(Id: null), Token);
+        Assert.Empty(await NotedAsync(pod));
+        Assert.Empty(Directory.GetDirectories(KeptFolder(pod)));
     }
 
     [Theory]
@@ -197,19 +194,19 @@ public sealed class FlushTests : BackupTest
         await pod.StartAsync(new(), Token);
         await UntilFollowedAsync(pod);
         await SendAsync(pod, $"SET a {new string('x', 7 << 20)}|FLUSHALL");
-        Assert.True((await UntilNotedAsync(pod, flush => flush is not null))!.IsKept());
+        Assert.True((await UntilNotedAsync(pod, count: 1))[0].IsKept());
         if (isRecordTorn)
         {
             await pod.StopAsync(Token);
-            await File.WriteAllTextAsync($"{KeptFolder(pod)}/flush.json", "{", Token);
+            await File.WriteAllTextAsync($"{Directory.GetDirectories(KeptFolder(pod))[0]}/flush.json", "{", Token);
             await pod.StartAsync(new(), Token);
         }
 
         await RewriteAsync(pod);
 
-        var flush = await UntilNotedAsync(pod, flush => flush is { Parts: [] });
-        Assert.Equal("the volume needed the room", flush!.WhyNotKept);
-        Assert.False(Directory.Exists(KeptFolder(pod)));
+        var flush = (await UntilNotedAsync(pod, flushes => flushes is [{ Parts: [] }]))[0];
+        Assert.Equal("the volume needed the room", flush.WhyNotKept);
+        Assert.Empty(Directory.GetFiles(KeptFolder(pod), "appendonly.*", SearchOption.AllDirectories));
     }
 
     [Fact]
@@ -217,16 +214,18 @@ public sealed class FlushTests : BackupTest
     {
         await using var pod = await StartAsync(NewerServers.System);
         await SendAsync(pod, "SET a 1|FLUSHALL");
-        var flush = (await UntilNotedAsync(pod, flush => flush is not null))!;
+        var flush = (await UntilNotedAsync(pod, count: 1))[0];
 
-        File.Delete($"{KeptFolder(pod)}/{flush.Parts[0]}");
+        File.Delete($"{FolderOf(pod, flush)}/{flush.Parts[0]}");
 
-        await UntilNotedAsync(pod, flush => !flush!.IsKept());
-        var reply = await pod.CallAsync(new AgentCall.SendFlushed(flush.Data.Bytes), Token);
+        await UntilNotedAsync(pod, flushes => !flushes[0].IsKept());
+        var reply = await pod.CallAsync(new AgentCall.SendFlushed(flush.Id), Token);
         Assert.Equal((AgentOutcome.Refused, "the kept files are gone or incomplete"), (reply.Outcome, reply.Message));
     }
 
     private static string KeptFolder(LocalPod pod) => $"{pod.Store}/appendonlydir/before-flush";
+
+    private static string FolderOf(LocalPod pod, NotedFlush flush) => $"{KeptFolder(pod)}/{flush.Id}";
 
     private async Task<LocalPod> StartAsync(string version)
     {
@@ -256,9 +255,9 @@ public sealed class FlushTests : BackupTest
         await SendAsync(master, $"RPUSH {{b}}:list b|DEL {{b}}:gone|SET {{b}}:ttl 1 EX 9000|{flush}");
         await RewriteAsync(master);
         await RewriteAsync(master);
-        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, noted => noted is not null)));
+        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, count: 1)));
         await SendAsync(master, "SET {b}:between 1|FLUSHALL|SET {b}:both new|SET {b}:new 1");
-        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, noted => noted!.RepeatedAt is not null)));
+        await Task.WhenAll(witness.Select(pod => UntilNotedAsync(pod, count: 2)));
     }
 
     private async Task AssertRestoredAsync(LocalPod master)
@@ -270,32 +269,40 @@ public sealed class FlushTests : BackupTest
     }
 
     /// <summary>Does what the command does, without Kubernetes.</summary>
-    private async Task UndoAsync(BackupTopology topology, string version, LocalPod[][] shards, string? ring = null)
+    /// <param name="namesFirst">Whether the user names the first flush.</param>
+    private async Task UndoAsync(
+        BackupTopology topology, string version, LocalPod[][] shards, string? ring = null, bool namesFirst = true)
     {
         var pods = shards.SelectMany((shard, index) => shard.Select(pod => (Pod: pod, Shard: index))).ToList();
         var servers = pods.ConvertAll(entry => new BackupServer($"shard-{entry.Shard}", entry.Pod.Address, 6379));
-        await using var job = new BackupPod(topology, servers, version, Token);
-        var settings = job.Settings with { Restore = new() { Databases = shards.Length > 1 ? 1 : 16, Ring = ring } };
-        List<PodFlush> found = [];
+        List<MemberFlushes> members = [];
         foreach (var (pod, shard) in pods)
-        {
-            if (await NotedAsync(pod) is { } flush)
-                found.Add(new(pod.Address, shard, flush));
-        }
+            members.Add(new(pod.Address, shard, await NotedAsync(pod)));
 
-        var (_, choice) = FlushUndo.Plan(settings, FlushUndo.Choose(found, []), []);
-        choice = choice with { Token = new byte[BackupTransfer.TokenBytes] };
-        job.Settings = choice.AddTo(settings);
+        var id = namesFirst ? RestoreSources.LossesOf(members)[0].Best.Flush.Id : null;
+        var chosen = Assert.IsType<SourceChoice.Chosen>(RestoreSources.Choose(members, [], new(), id));
+        foreach (var sources in FlushUndo.SplitIntoJobs(chosen.Sources))
+        {
+            await using var job = new BackupPod(topology, servers, version, Token);
+            var choice = FlushUndo.PlanAofs(sources).Choice with { Token = new byte[BackupTransfer.TokenBytes] };
+            var request = new RestoreRequest { Databases = shards.Length > 1 ? 1 : 16, Ring = ring };
+            job.Settings = choice.AddTo(job.Settings with { Restore = request });
+            await RelayAsync(job, choice, [.. pods.Select(entry => entry.Pod)]);
+        }
+    }
+
+    private async Task RelayAsync(BackupPod job, RestoreChoice choice, LocalPod[] pods)
+    {
         var running = job.SucceedsAsync(BackupLayout.UndoFlushCommand);
         await job.UntilLoggedAsync(LogLine.Listen);
         await using var tunnel = await job.ConnectAsync();
         await tunnel.WriteAsync(choice.Token, Token);
         foreach (var file in choice.Flushed)
         {
-            var pod = pods.Single(entry => entry.Pod.Address == file.Name).Pod;
+            var pod = pods.Single(pod => pod.Address == file.Name.Split('/')[0]);
             await using var agent = await pod.ConnectAsync(PodLayout.CallPort, Token);
             var password = AccessFiles.PasswordOf(SystemUser.Admin);
-            var call = new AgentRequest(password, new AgentCall.SendFlushed(file.Bytes));
+            var call = new AgentRequest(password, new AgentCall.SendFlushed(file.Name.Split('/')[1]));
             Assert.Equal(AgentOutcome.Done, (await PodAgent.SendAsync(agent, call, Token)).Outcome);
             await agent.WriteAsync(new byte[1], Token);
             await StreamCopy.ExactlyAsync(agent, tunnel, file.Bytes, _ => { }, Token);
@@ -316,10 +323,14 @@ public sealed class FlushTests : BackupTest
         }
     }
 
-    private async Task<NotedFlush?> NotedAsync(LocalPod pod) =>
-        (await pod.CallAsync(new AgentCall.CheckHealth(), Token)).Health!.Flush;
+    private async Task<IReadOnlyList<NotedFlush>> NotedAsync(LocalPod pod) =>
+        (await pod.CallAsync(new AgentCall.CheckHealth(), Token)).Flushes ?? [];
 
-    private async Task<NotedFlush?> UntilNotedAsync(LocalPod pod, Func<NotedFlush?, bool> holds)
+    private Task<IReadOnlyList<NotedFlush>> UntilNotedAsync(LocalPod pod, int count) =>
+        UntilNotedAsync(pod, flushes => flushes.Count == count);
+
+    private async Task<IReadOnlyList<NotedFlush>> UntilNotedAsync(
+        LocalPod pod, Func<IReadOnlyList<NotedFlush>, bool> holds)
     {
         await pod.UntilAsync(async () => holds(await NotedAsync(pod)), Token);
         return await NotedAsync(pod);

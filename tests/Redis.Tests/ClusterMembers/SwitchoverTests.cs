@@ -200,7 +200,8 @@ public sealed class SwitchoverTests : IAsyncLifetime
     {
         foreach (var pod in new[] { Replica, Master })
         {
-            await _pods.CliAsync(pod, "CONFIG", "SET", "cluster-node-timeout", $"{AgentTimeouts.RetiredTimeoutMs}");
+            var reply = await pod.CallAsync(new AgentCall.Retire(), _pods.Deadline);
+            Assert.Equal(pod == Replica ? AgentOutcome.Done : AgentOutcome.Refused, reply.Outcome);
             await LeaveAsync(pod);
             foreach (var container in new[] { pod.Server!, pod.Agent! })
             {

@@ -2,6 +2,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -29,7 +30,7 @@ public sealed class RetireTests
         HashSet<string> names = ["cache-0-1", "cache-3-0", "cache-3-1"];
         var request = RemovalRequest.Create("cache", servers.Members, names) with { RetiringMemberNames = [.. names] };
 
-        await new ClusterDrainer(nodes, request).RunAsync(deadline.Token);
+        await new ClusterDrainer(nodes, request, new() { CallAgent = RetireAsync }).RunAsync(deadline.Token);
 
         var start = nodes.Time.GetTimestamp();
         while (nodes.Time.GetElapsedTime(start).TotalMilliseconds < 2 * TimeoutMs)
@@ -44,6 +45,15 @@ public sealed class RetireTests
         var again = await new ClusterFormer(nodes, desired).FormAsync(deadline.Token);
         Assert.All(again.Observed.Live, view => Assert.Equal((7, false), (view.Peers.Count(), view.IsRetired)));
         Assert.Equal("kept", await AskAsync(servers.Members[0], "-c", "GET", "b"));
+
+        // What the agent does to its server.
+        async Task<AgentReply> RetireAsync(string name, AgentCall call, CancellationToken cancellationToken)
+        {
+            var member = servers.Members.Single(member => member.Name == name);
+            if (call is AgentCall.Retire)
+                await AskAsync(member, "CONFIG", "SET", "cluster-node-timeout", $"{AgentTimeouts.RetiredTimeoutMs}");
+            return AgentReply.Done;
+        }
 
         async Task<string> AskAsync(Member member, params string[] words) =>
             (await RedisCli.RunAsync(deadline.Token, ["-p", $"{member.Port}", .. words])).Trim();

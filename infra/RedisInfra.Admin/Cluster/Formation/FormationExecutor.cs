@@ -9,7 +9,6 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
@@ -63,8 +62,9 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     /// </summary>
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
+        await options.CallAgent.AnnounceFlushAsync([member.Name], cancellationToken);
         await SendAsync(member, cancellationToken, "CLUSTER", "RESET", "HARD");
-        await SendAsync(member, cancellationToken, FlushFinder.OwnFlush);
+        await SendAsync(member, cancellationToken, "FLUSHALL");
     }
 
     private async Task SendAsync(Member member, CancellationToken cancellationToken, params string[] words) =>

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 
 namespace RedisInfra.Admin.Cluster.Formation;
@@ -26,6 +27,9 @@ public sealed record FormerOptions
     /// The time limit for restoring the members' node timeout after a failure or cancellation. 3 s by default.
     /// </summary>
     public TimeSpan RestoreTimeout { get; init; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>Reaches the members' agents; null for a cluster without agents.</summary>
+    public AgentCaller? CallAgent { get; init; }
 
     /// <summary>Receives each finished step.</summary>
     public Action<FormationStep>? StepDone { get; init; }

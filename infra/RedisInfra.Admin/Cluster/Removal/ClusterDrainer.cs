@@ -147,8 +147,8 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             if (wait.Holding is { } view)
             {
                 _holding = default;
-                var refusal = await new MisplacedKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
-                if (refusal is not null)
+                var misplaced = new MisplacedKeys(_nodes, request, _options.CallAgent);
+                if (await misplaced.DropAsync(view.Member, cancellationToken) is { } refusal)
                     throw new DiagnosticException(refusal);
                 return null;
             }

@@ -1,11 +1,10 @@
+using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Pods;
-using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -33,10 +32,15 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     private async Task SwitchOverAsync(RemovalStep.Switchover step, CancellationToken cancellationToken)
     {
         var best = await nodes.FurthestAsync(step.Candidates, cancellationToken);
-        if (options.Agents is { } agents)
-            await agents.RunAsync(step.From.Name, new(IdOf(best).Value) { HasLock = true }, cancellationToken);
+        if (options.CallAgent is { } callAgent)
+        {
+            var request = new AgentCall.SwitchOver(IdOf(best).Value) { HasLock = true };
+            await new AgentSwitchover(callAgent, nodes.Time).RunAsync(step.From.Name, request, cancellationToken);
+        }
         else
+        {
             await nodes.ExecuteAsync(best, [RespCommand.Create("CLUSTER", "FAILOVER")], cancellationToken);
+        }
 
         var wait = new Wait(
             $"{best.Name} to replace {step.From.Name} as the master", options.SwitchoverTimeout, options.Poll,
@@ -53,9 +57,10 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
 
     private async Task RetireAsync(Member member, CancellationToken cancellationToken)
     {
-        var setTimeout = RespCommand.Create(
-            "CONFIG", "SET", FormationDefaults.NodeTimeout, $"{AgentTimeouts.RetiredTimeoutMs}");
-        await nodes.ExecuteAsync(member, [setTimeout], cancellationToken);
+        var callAgent = options.CallAgent ?? throw new InvalidOperationException("bug in RedisInfra: no agent retires");
+        var reply = await callAgent(member.Name, new AgentCall.Retire(), cancellationToken);
+        if (reply.Outcome != AgentOutcome.Done)
+            throw new IOException($"the agent of {member.Name} hasn't retired it: {reply.Message.TrimEnd('.')}");
         await WaitForClientsToLeaveAsync(member, cancellationToken);
     }
 
@@ -66,12 +71,13 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
         await WaitForClientsToLeaveAsync(member, cancellationToken);
+        await options.CallAgent.AnnounceFlushAsync([member.Name], cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Create("CLUSTER", "RESET", "HARD")], cancellationToken);
         var wait = new Wait(
             $"{member.Name} to be alone and empty after its reset", options.SwitchoverTimeout, options.Poll,
             nodes.Time);
         await wait.UntilAsync(IsAloneAndEmptyAsync, cancellationToken);
-        await nodes.ExecuteAsync(member, [RespCommand.Create(FlushFinder.OwnFlush)], cancellationToken);
+        await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
 
         async Task<bool> IsAloneAndEmptyAsync() =>
             await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live

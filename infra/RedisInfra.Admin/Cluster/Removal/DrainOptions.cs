@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Cluster.Migration;
-using RedisInfra.Admin.Placement;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Removal;
 
 namespace RedisInfra.Admin.Cluster.Removal;
@@ -10,8 +10,8 @@ public sealed record DrainOptions
     /// <summary>Options for moving slots.</summary>
     public MoveOptions Moves { get; init; } = new();
 
-    /// <summary>Makes the switchovers; null for a cluster without agents, whose replicas are told directly.</summary>
-    public AgentSwitchover? Agents { get; init; }
+    /// <summary>Reaches the members' agents; null for a cluster without agents, which is told directly.</summary>
+    public AgentCaller? CallAgent { get; init; }
 
     /// <summary>The time limit without any finished step, except for moving slots. 2 min.</summary>
     public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);

@@ -6,7 +6,6 @@ using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 
@@ -16,7 +15,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 /// Deletes <see cref="Leftovers"/> at a leaving member that owns no slots, if every such key also exists at the owner
 /// of its slot.
 /// </summary>
-internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
+internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request, AgentCaller? callAgent)
 {
     private const int MaxShownKeys = 5;
 
@@ -49,9 +48,13 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
             return Refusal(member, keys.Count,
                 $"of which the slots' owners lack {missing.Count}: {names}{more}");
         }
+
+        var shard = request.Leaving.Where(other => other.Shard == member.Shard).Select(other => other.Name);
+        await callAgent.AnnounceFlushAsync(shard, cancellationToken);
+
         // Checking again ensures that no new key has arrived: a write needs a slot that the member owns or has open.
         if (await TakesNoWritesAsync(member, cancellationToken))
-            await nodes.ExecuteAsync(member, [RespCommand.Create(FlushFinder.OwnFlush)], cancellationToken);
+            await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
         return null;
     }
 
