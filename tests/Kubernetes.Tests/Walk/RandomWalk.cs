@@ -1,7 +1,8 @@
 namespace Kubernetes.Tests.Walk;
 
 /// <summary><c>redisinfra test walk</c>: does at random what users do. See docs/contributing.md.</summary>
-internal sealed class RandomWalk(TimeSpan duration)
+/// <param name="favorite">The beginning of an action that is drawn more often; "" for none.</param>
+internal sealed class RandomWalk(TimeSpan duration, string favorite)
 {
     private const int StepsPerRound = 25;
 
@@ -34,7 +35,7 @@ internal sealed class RandomWalk(TimeSpan duration)
         Timeline.Print($"{topology} with seed {seed}, in {folder}");
         await using var project = await CliProject.CreateAsync();
         var log = new WalkLog(project, folder);
-        var round = new Round(project, log, topology, new Random(seed));
+        var round = new Round(project, log, topology, favorite, new Random(seed));
         var number = 0;
         var stepBeganAt = Timeline.Now;
         try

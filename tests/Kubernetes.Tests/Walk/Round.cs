@@ -10,7 +10,7 @@ namespace Kubernetes.Tests.Walk;
 internal sealed record Outcome(string Action, IReadOnlyList<string> Mishaps, bool IsApplied);
 
 /// <summary>The life of one deployment in a walk: random steps, each followed by the same checks.</summary>
-internal sealed class Round(CliProject project, WalkLog log, string topology, Random random)
+internal sealed class Round(CliProject project, WalkLog log, string topology, string favorite, Random random)
 {
     private const string Eviction = "eviction", SlowLink = "slow link", Interruption = "interruption";
     private const string Target = "--target", Replace = "--replace";
@@ -53,9 +53,12 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
     public async Task<Outcome> StepAsync(bool isLast)
     {
         var good = _history[^1];
-        var step = isLast && Steps.IsStopped(good) ? Steps.Start(good) : _steps.Draw(_history, await ServersAsync());
+        var mustStart = isLast && Steps.IsStopped(good);
+        var step = mustStart ? Steps.Start(good) : _steps.Draw(_history, await ServersAsync(), favorite);
         Announce(step.Change == "" ? step.Command : step.Change);
         log.Use(step.File);
+        if (step.Accident is { } accident)
+            await log.RunAsync(accident);
 
         // That is about one step in three.
         var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.75 : 0.15);
@@ -64,6 +67,8 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
             : new Outcome(step.Action, [], IsApplied: (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0);
         if (outcome.IsApplied && step.File != good)
             _history.Add(step.File);
+        if (!outcome.IsApplied && step.Accident is not null)
+            await FinishUndoAsync(step);
 
         var wasPlainUp = outcome.IsApplied && !hasMishaps && step.Command == Step.Up;
         log.Use(_history[^1]);
@@ -94,6 +99,19 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, Ra
         if (!isApplied && runsAgain)
             isApplied = (await RunWithRemediesAsync(step.Command)).Exit == 0;
         return new Outcome(step.Action, mishaps, isApplied);
+    }
+
+    /// <summary>An undo may be refused while a pod is away, but not for good.</summary>
+    private Task FinishUndoAsync(Step step)
+    {
+        return Poll.UntilAsync(IsUndoneAsync, Poll.Healing, () => "the undo of the flush");
+
+        async Task<bool> IsUndoneAsync()
+        {
+            var status = await project.RunAsync("status");
+            var isNothingLeft = status.Exit == 0 && !status.Output.Contains("--before-flush");
+            return isNothingLeft || (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0;
+        }
     }
 
     private void Announce(string title)

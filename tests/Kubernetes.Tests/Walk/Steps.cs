@@ -11,6 +11,10 @@ internal sealed record Step(string Action, string Change, StackText File, string
 {
     public const string Up = "up --yes";
     public const string Scale = "scale";
+    public const string Flush = "flush and undo";
+
+    /// <summary>A line for the shell that deletes keys, which the command must bring back; null for none.</summary>
+    public string? Accident { get; init; }
 
     /// <summary>What the change may do.</summary>
     public ChangeKind Kinds { get; init; }
@@ -41,6 +45,8 @@ internal sealed class Steps(string topology, string @namespace, Random random)
     /// <summary>The beginning of the paths of the servers' settings.</summary>
     private string Servers => topology == "twemproxy" ? $"{Name}.{Setting.Pool}" : $"{Name}.";
 
+    private string RestoredName => topology == "twemproxy" ? $"{Name}-main" : Name;
+
     /// <summary>Declares a small deployment, with the defaults of the settings that can't change later.</summary>
     public StackText Smallest(StackText file)
     {
@@ -68,6 +74,16 @@ internal sealed class Steps(string topology, string @namespace, Random random)
 
     /// <param name="history">The stack files that were applied, the current one last.</param>
     /// <param name="pods">The names of the deployment's pods.</param>
+    /// <param name="favorite">The beginning of an action that about every second step should have; "" for none.</param>
+    public Step Draw(IReadOnlyList<StackText> history, IReadOnlyList<string> pods, string favorite)
+    {
+        const int Draws = 15;
+        var step = Draw(history, pods);
+        for (var draw = 1; draw < Draws && !step.Action.StartsWith(favorite, StringComparison.Ordinal); draw++)
+            step = Draw(history, pods);
+        return step;
+    }
+
     public Step Draw(IReadOnlyList<StackText> history, IReadOnlyList<string> pods)
     {
         var file = history[^1];
@@ -78,7 +94,7 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         Step? step = null;
         while (step is null)
         {
-            step = random.Next(20) switch
+            step = random.Next(21) switch
             {
                 < 4 => Set(Step.Scale, file, Named(s_counts)),
                 < 9 => Set("set a setting", file, OfOneKind()),
@@ -86,6 +102,7 @@ internal sealed class Steps(string topology, string @namespace, Random random)
                 < 13 => Remove(file),
                 < 15 => GoBack(history),
                 < 18 => RunCommand(file, pods),
+                < 19 => FlushOne(file, pods),
                 _ => BackUp(file),
             };
         }
@@ -184,13 +201,27 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         return new(command.Split(' ')[0], "", file, command);
     }
 
+    /// <summary>docs/data-loss.md names a flush without an AOF. A replica refuses the flush.</summary>
+    private Step? FlushOne(StackText file, IReadOnlyList<string> pods)
+    {
+        if (topology == "zookeeper" || pods.Count == 0 || file.Find($"{Servers}persistence.appendOnly") == "off")
+            return null;
+
+        var flush = $"redisinfra connect {Name} --pod {Pick(pods)} -- {Pick(["FLUSHALL", "FLUSHDB ASYNC"])}";
+        var untilNoted = "timeout 30 sh -c 'until redisinfra status | grep -- --before-flush; do :; done'";
+        return new(Step.Flush, "", file, $"restore {RestoredName} --before-flush --yes")
+        {
+            Accident = $"{flush} && {untilNoted}",
+        };
+    }
+
     private Step? BackUp(StackText file)
     {
         if (file.Find($"{Name}.backups") is null)
             return Set("set a setting", file, Named("backups"));
 
-        var name = topology == "twemproxy" ? $"{Name}-main" : Name;
-        var command = Pick(["backup run", "backup run", "backup verify", $"restore {name} --backup latest --yes"]);
+        var restore = $"restore {RestoredName} --backup latest --yes";
+        var command = Pick(["backup run", "backup run", "backup verify", restore]);
         return new(command.Split(' ')[0], "", file, command);
     }
 }

@@ -17,9 +17,10 @@ internal static class WalkCommand
         };
         var topology = new Option<string?>("--topology") { Description = "Only this topology. Default: all in turn." };
         topology.AcceptOnlyFromAmong("cluster", "sentinel", "standalone", "twemproxy", "zookeeper");
+        var often = new Option<string?>("--often") { Description = "Draws this action more often, such as flush." };
         var command = new Command("walk", "Do at random on the lab what users do, and check that no key is lost.")
         {
-            seed, minutes, topology,
+            seed, minutes, topology, often,
         };
         command.SetAction(async (parsed, token) =>
         {
@@ -35,7 +36,7 @@ internal static class WalkCommand
             string[] arguments =
             [
                 "walk", $"{parsed.GetValue(seed) ?? Random.Shared.Next(1_000_000)}", $"{parsed.GetValue(minutes)}",
-                parsed.GetValue(topology) ?? "",
+                parsed.GetValue(topology) ?? "", parsed.GetValue(often) ?? "",
             ];
             return await DotNetTest.RunProgramAsync(
                 Suite.Lab.FindProjects(Repository.Root).Single(), arguments, console.WriteLine, token);
