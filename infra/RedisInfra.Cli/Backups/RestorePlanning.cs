@@ -28,6 +28,10 @@ internal sealed class RestorePlanning(
         if (options.Scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
             throw new DiagnosticException(unknown);
 
+        var unanswered = members.Where(member => member.Flushes is null).Select(member => member.Pod).ToList();
+        if (unanswered.Count > 0)
+            Show([$"These servers couldn't be asked for a flush: {Amounts.List(unanswered)}."]);
+
         List<RestoreStep> steps;
         if (options.HasSource && !options.BeforeFlush)
         {
@@ -71,6 +75,7 @@ internal sealed class RestorePlanning(
         {
             case SourceChoice.Chosen chosen:
                 Show(FlushUndo.Describe(chosen.Sources));
+                Show(Excerpt.Lines(FlushUndo.Describe(chosen.Others).Select(line => $"Not undone: {line}")));
                 RefuseUnnamed(options, yes);
                 return (options with { BeforeFlush = true }, await PlanUndoAsync(chosen.Sources, cancellationToken));
             case SourceChoice.Open open:
@@ -101,10 +106,7 @@ internal sealed class RestorePlanning(
     {
         var losses = RestoreSources.LossesOf(members);
         Show(Excerpt.Lines(FlushUndo.Describe(losses)));
-        var unanswered = members.Where(member => member.Flushes is null).Select(member => member.Pod).ToList();
-        if (unanswered.Count > 0)
-            Show([$"These servers couldn't be asked for a flush: {Amounts.List(unanswered)}."]);
-        if (unanswered.Count > 0 || losses.Exists(loss => loss.IsKept))
+        if (members.Any(member => member.Flushes is null) || losses.Exists(loss => loss.IsKept))
             Show(["A restore never overwrites a key, so --before-flush can't bring newer values back afterwards."]);
     }
 

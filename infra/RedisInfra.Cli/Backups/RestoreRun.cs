@@ -97,11 +97,15 @@ internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment
     {
         if (await inputs.ReadRecordAsync(deployment.Client, cancellationToken) is { Choice.Flushed.Count: > 0 } record)
             throw Locked(record);
-        var found = RestoreSources.LossesOf(await _servers.FindFlushesAsync(cancellationToken));
+        var members = await _servers.FindFlushesAsync(cancellationToken);
+        var found = RestoreSources.LossesOf(members);
         foreach (var line in Excerpt.Lines(FlushUndo.Describe(found)))
             Show(line);
         await _approval.RequireYesAsync(Name, "Forget the keys from before a flush for good?", cancellationToken);
-        if (await _servers.TellAsync(new AgentCall.ForgetFlush(Id: null), cancellationToken) is [_, ..] failed)
+        var failed = await _servers.TellAsync(new AgentCall.ForgetFlush(Id: null), cancellationToken);
+        if (failed.Count == 0)
+            failed = [.. members.Where(member => member.Flushes is null).Select(member => member.Pod)];
+        if (failed.Count > 0)
             throw new IOException($"These servers may still have files: {Amounts.List(failed)}. Try again later.");
         Show(found.Count > 0 ? "The files from before the flush are deleted." : "No server keeps a flush.");
     }

@@ -8,6 +8,7 @@ using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Cli.Backups;
 
@@ -18,16 +19,15 @@ internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs in
     public async Task<List<MemberFlushes>> FindFlushesAsync(CancellationToken cancellationToken)
     {
         var replies = await CallAsync(new AgentCall.CheckHealth(), cancellationToken);
-        var members = replies.Select(entry => ToMember(entry.Pod, entry.Reply)).Where(member => member.Shard >= 0);
-        var absent = inputs.Settings.ShardNames().Select(
-            (name, shard) => new MemberFlushes(name, shard, Flushes: null) { Why = "it has no running pod" });
-        return [.. members, .. absent.ExceptBy(members.Select(member => member.Shard), member => member.Shard)];
+        var found = replies.Select(entry => ToMember(entry.Pod, entry.Reply)).ToLookup(member => member.Shard >= 0);
+        var shards = inputs.Settings.ShardNames();
+        var absent = shards.Select((name, shard) => new MemberFlushes(name, shard, null) { Why = "it has no pod" })
+            .ExceptBy(found[true].Select(member => member.Shard), member => member.Shard);
 
-        MemberFlushes ToMember(string pod, AgentReply reply) =>
-            new(pod, FlushUndo.ShardOf(inputs.Settings, pod), reply.Flushes)
-            {
-                Why = reply.Outcome == AgentOutcome.Done ? "its agent hasn't read its volume yet" : reply.Message,
-            };
+        // During a scale-in, the pods that leave are no longer declared. No backup can be restored into them.
+        var leaving = found[false].OrderBy(member => member.Pod, StringComparer.Ordinal).Select((member, index) =>
+            member with { Shard = shards.Count + index, Flushes = [.. (member.Flushes ?? []).Where(f => f.IsKept())] });
+        return [.. found[true], .. absent, .. leaving];
     }
 
     /// <summary>Sends a call to all servers.</summary>
@@ -68,6 +68,13 @@ internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs in
 
         void Count(int bytes) => progress.ReportShare((sent += bytes) / total);
     }
+
+    private MemberFlushes ToMember(string pod, AgentReply reply) =>
+        new(pod, FlushUndo.ShardOf(inputs.Settings, pod), reply.Flushes)
+        {
+            Why = reply.Outcome == AgentOutcome.Done ? "its agent hasn't read its volume yet" : reply.Message,
+            IsReplica = InfoText.Parse(reply.Health?.Info ?? "").Text("role") == "slave",
+        };
 
     private async Task<(string Pod, AgentReply Reply)[]> CallAsync(AgentCall call, CancellationToken cancellationToken)
     {

@@ -29,7 +29,7 @@ public sealed record NotedFlush(DateTimeOffset Time, IReadOnlyDictionary<int, lo
     /// <summary>Why the AOF isn't kept, as a clause; null if it is.</summary>
     public string? WhyNotKept { get; init; }
 
-    /// <summary>The number of earlier flushes that were given up for this flush, to bound the disk use.</summary>
+    /// <summary>The number of earlier AOFs that were given up for this flush, to bound the disk use.</summary>
     public int Displaced { get; init; }
 
     /// <summary>Whether the server is Redis, and has given hash fields a TTL. Redis may replay those wrongly.</summary>

@@ -152,6 +152,8 @@ public static class DataRules
         var amount = pods.All(pod => pod.Server is RedisServer { IsLoading: false })
             ? FormatKeys([.. pods.Select(pod => (RedisServer)pod.Server)])
             : "all data";
+        if (pods.Exists(pod => pod.KeepsFlush))
+            amount += " and the keys from before a flush";
         var text = $"{Names(pods)} must restart, and {amount} would be lost.";
         if (declared.HasReplicas)
             return new(RiskKind.Outage, DataErrors.RestartBeforeReplicas.At(subject, text));
@@ -206,7 +208,7 @@ public static class DataRules
     }
 
     private static bool MayHaveData(PodData pod) =>
-        pod.Server is not (Stopped or RedisServer { IsEmpty: true, IsLoading: false });
+        pod.KeepsFlush || pod.Server is not (Stopped or RedisServer { IsEmpty: true, IsLoading: false });
 
     /// <summary>A replica that can't read its files copies the data again, so only masters count.</summary>
     private static Risk? CheckFormat(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)

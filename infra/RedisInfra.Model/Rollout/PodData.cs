@@ -1,3 +1,5 @@
+using RedisInfra.Model.Backups.Restores;
+
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>What a pod of a workload with data holds now.</summary>
@@ -18,6 +20,9 @@ public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, Serve
 
     /// <summary>Whether the user has accepted that this change loses the keys which only the pod has.</summary>
     public bool IsLossAllowed { get; init; }
+
+    /// <summary>Whether its files can undo a flush. That is data, even if its server is empty.</summary>
+    public bool KeepsFlush => KeptFlushes.LostWith([Name], [(Name, Server.Flushes)]).Count > 0;
 
     /// <summary>
     /// For the new server, files in another folder are as lost as the files of an emptyDir. But a server that has

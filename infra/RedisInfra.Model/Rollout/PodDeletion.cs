@@ -1,5 +1,4 @@
 using RedisInfra.Contract.Rollout;
-using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
@@ -26,7 +25,7 @@ public static class PodDeletion
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
         (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {
-            RedisServer { IsEmpty: true, IsLoading: false } => true,
+            RedisServer { IsEmpty: true, IsLoading: false } => declared != Durability.None || !pod.KeepsFlush,
             // An edit has put the files beside the declared volume, and the user has accepted their loss.
             _ when pod is { IsEphemeral: true, IsOnlyMember: true, IsReady: true, IsLossAllowed: true } => true,
             RedisServer { IsLoading: true } when !pod.IsEphemeral => true,
@@ -63,7 +62,7 @@ public static class PodDeletion
         // A member of a Redis Cluster that owns slots has been given them after its drain.
         RedisServer { Slots.Count: > 0 and < SlotRange.SlotCount } => false,
         _ when isDrained => true,
-        _ when KeepsFlush(pod) => false,
+        _ when pod.KeepsFlush => false,
         RedisServer server => server is { IsEmpty: true, IsLoading: false, Slots.IsEmpty: true },
         Stopped => !pod.WasReady,
         _ => false,
@@ -128,12 +127,9 @@ public static class PodDeletion
             remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
                 + "keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
 
-    private static bool KeepsFlush(PodData pod) =>
-        KeptFlushes.LostWith([pod.Name], [(pod.Name, pod.Server.Flushes)]).Count > 0;
-
     private static string WhyNeeded(PodData pod) => pod.Server switch
     {
-        RedisServer { IsEmpty: true } when KeepsFlush(pod) => $"{pod.Name} keeps the keys from before a flush",
+        RedisServer { IsEmpty: true } when pod.KeepsFlush => $"{pod.Name} keeps the keys from before a flush",
         RedisServer { IsLoading: false } server => $"{pod.Name} has {Amounts.Count(server.Summary.Keys, "key")}",
         _ => $"{pod.Name} doesn't say what it has",
     };

@@ -93,11 +93,11 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
         try
         {
             var result = await runJob(JobFor(record));
-            if (record.Next is { } next)
-                await WriteAsync(client, next, cancellationToken);
-            else
+            if (record.Next is null)
                 await client.DeleteAsync(RecordRef, cancellationToken);
             await client.DeleteAsync(JobRef, cancellationToken);
+            if (record.Next is { } next)
+                await WriteAsync(client, next, cancellationToken);
             return result.Reason;
         }
         catch (DiagnosticException failure) when (!record.HasBegun && failure.Has(SharedErrors.NothingRestored))
@@ -140,7 +140,7 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan) : IDocume
     public IReadOnlyList<RestoreStep> Later { get; init; } = [];
 
     /// <summary>The record once the Job has succeeded; null if it was the last Job.</summary>
-    public RestoreRecord? Next => Later.Count == 0 ? null : For(Request, Later);
+    public RestoreRecord? Next => Later.Count == 0 ? null : For(Request, Later) with { HasBegun = true };
 
     public static RestoreRecord For(string request, IReadOnlyList<RestoreStep> steps) =>
         new(request, steps[0].Plan) { Choice = steps[0].Choice, Later = [.. steps.Skip(1)] };

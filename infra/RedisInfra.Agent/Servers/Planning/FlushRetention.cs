@@ -22,7 +22,8 @@ internal static class FlushRetention
         List<NotedFlush> all = [.. flushes, added];
         var displaced = all.FindAll(flush => flush.Keys.Count > 0 && !flush.Keys.Keys.Any(
             database => WorthKeeping(all, database, flush.IsKept()).Contains(flush)));
-        return [.. flushes.Except(displaced), added with { Displaced = displaced.Sum(flush => flush.Displaced + 1) }];
+        var givenUp = displaced.Sum(flush => flush.Displaced) + displaced.Count(flush => flush.IsKept());
+        return [.. flushes.Except(displaced), added with { Displaced = givenUp }];
     }
 
     /// <summary>Whether no earlier flush has emptied one of its databases.</summary>

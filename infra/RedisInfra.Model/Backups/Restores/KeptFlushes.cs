@@ -36,7 +36,7 @@ public static class KeptFlushes
             subject, $"The files of {pods} would be erased, and no other member can undo this: {flushes}.",
             remedy: "If the flush was an accident, first run redisinfra restore NAME --before-flush. If it wasn't, "
                 + "run redisinfra restore NAME --forget-flush.");
-        return new(RiskKind.Loss, finding) { Loss = "the keys from before the flush" };
+        return new(RiskKind.Loss, finding) { Loss = "the keys from before a flush" };
     }
 
     /// <summary>

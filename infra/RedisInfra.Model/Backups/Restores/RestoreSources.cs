@@ -2,13 +2,15 @@ using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Model.Backups.Restores;
 
-/// <summary>What the agent of a declared member has said about flushes.</summary>
+/// <summary>What the agent of a member has said about flushes.</summary>
 /// <param name="Shard">The number of its shard.</param>
 /// <param name="Flushes">Null if it hasn't answered.</param>
 public sealed record MemberFlushes(string Pod, int Shard, IReadOnlyList<NotedFlush>? Flushes)
 {
     /// <summary>Why it hasn't answered.</summary>
     public string Why { get; init; } = "";
+
+    public bool IsReplica { get; init; }
 }
 
 /// <summary>The newest copy from before a loss: a kept AOF, a backup, or neither.</summary>
@@ -36,7 +38,8 @@ public abstract record SourceChoice
     public sealed record Open(IReadOnlyList<FlushLoss> Losses, IReadOnlyList<BackupRow> Newer) : SourceChoice;
 
     /// <summary>One source for each shard and database that has lost keys.</summary>
-    public sealed record Chosen(IReadOnlyList<LossSource> Sources) : SourceChoice;
+    /// <param name="Others">The losses of the flushes that the user hasn't named.</param>
+    public sealed record Chosen(IReadOnlyList<LossSource> Sources, IReadOnlyList<FlushLoss> Others) : SourceChoice;
 }
 
 /// <summary>
@@ -45,7 +48,10 @@ public abstract record SourceChoice
 /// </summary>
 public static class RestoreSources
 {
-    /// <param name="members">All declared members.</param>
+    /// <summary>Agents look once a second, so times that are closer than this say nothing about the order.</summary>
+    private static readonly TimeSpan s_precision = TimeSpan.FromSeconds(2);
+
+    /// <param name="members">All members.</param>
     /// <param name="backups">The backups in the deployment's folder.</param>
     /// <param name="scope">The shards and databases that the user has named.</param>
     /// <param name="flushId">The flush that the user has named; null for none.</param>
@@ -66,7 +72,8 @@ public static class RestoreSources
         var needsChoice = flushId is null ? isRepeated || newer.Count > 0 : meant.Count == 0;
         if (needsChoice)
             return new SourceChoice.Open(losses, newer);
-        return new SourceChoice.Chosen([.. meant.Select(loss => NewestCopyBefore(loss, losses, usable))]);
+        var sources = meant.ConvertAll(loss => NewestCopyBefore(loss, losses, usable));
+        return new SourceChoice.Chosen(sources, [.. losses.Except(meant)]);
     }
 
     public static List<FlushLoss> LossesOf(IEnumerable<MemberFlushes> members) => FlushLoss.Group(
@@ -77,16 +84,26 @@ public static class RestoreSources
     public static bool IsUsable(BackupRow backup) =>
         backup is { Shards: > 0, ForeignBecause: null, SignatureFault: null, Test: not { HasPassed: false } };
 
-    /// <summary>One member speaks for its shard, unless it lacks an AOF that another member may keep.</summary>
     private static List<int> FindUnknownShards(List<MemberFlushes> members, List<FlushLoss> losses) =>
     [
         .. from shard in members.GroupBy(member => member.Shard)
-           let answers = shard.Count(member => member.Flushes is not null)
-           let lacksAof = losses.Exists(loss => loss.Shard == shard.Key && !loss.IsKept)
-           where answers == 0 || (lacksAof && answers < shard.Count())
+           where !IsKnown([.. shard], losses.FindAll(loss => loss.Shard == shard.Key))
            orderby shard.Key
            select shard.Key,
     ];
+
+    /// <summary>
+    /// While a member doesn't answer, kept AOFs are evidence, and so is a master that has seen no flush. A replica may
+    /// have got its keys after the flush.
+    /// </summary>
+    private static bool IsKnown(List<MemberFlushes> shard, List<FlushLoss> losses)
+    {
+        if (shard.TrueForAll(member => member.Flushes is not null))
+            return true;
+        return losses.Count > 0
+            ? losses.TrueForAll(loss => loss.IsKept)
+            : shard.Exists(member => member is { Flushes: not null, IsReplica: false });
+    }
 
     /// <summary>A flush of a whole deployment has another id on each shard, but about the same time.</summary>
     private static List<FlushLoss> Named(List<FlushLoss> losses, string flushId)
@@ -94,8 +111,12 @@ public static class RestoreSources
         var named = losses.FindAll(loss => loss.Notes.Any(note => note.Flush.Id == flushId));
         if (named is not [var first, ..])
             return [];
-        var onOtherShards = losses.Where(
-            loss => loss.Shard != first.Shard && (loss.Time - first.Time).Duration() <= FlushLoss.Window);
+
+        var onOtherShards = from loss in losses
+                            let distance = (loss.Time - first.Time).Duration()
+                            where loss.Shard != first.Shard && distance <= FlushLoss.Window
+                            orderby Math.Floor(distance / s_precision)
+                            select loss;
         return [.. named.Concat(onOtherShards).DistinctBy(PlaceOf).OrderBy(PlaceOf)];
     }
 

@@ -1,5 +1,4 @@
 using RedisInfra.Contract.Backups;
-using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Rollout;
@@ -45,7 +44,7 @@ public sealed class KeptFlushesTests
 
         var risks = DataRules.FindRisks("orders", declared, [server]);
 
-        Assert.Equal(isRisk, risks.Any(risk => risk.Finding.Is(SharedErrors.Flushed)));
+        Assert.Equal(isRisk, risks.Any(risk => risk.Loss?.Contains("before a flush") is true));
     }
 
     [Fact]
@@ -55,6 +54,16 @@ public sealed class KeptFlushesTests
 
         Assert.False(PodDeletion.IsRemovable(pod, isDrained: false));
         Assert.True(PodDeletion.IsRemovable(pod, isDrained: true));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void IsAllowed_EmptyEphemeralServerKeepsAFlush_NeedsConsent(bool hasConsent)
+    {
+        var pod = new PodData("a-0", IsEphemeral: true, WasReady: true, s_emptyWithFlush) { IsReady = true };
+
+        Assert.Equal(hasConsent, PodDeletion.IsAllowed(Durability.None, pod with { IsLossAllowed = hasConsent }, []));
     }
 
     private static List<string> Refusals(string allowed, string uid, params NotedFlush[] flushes) =>

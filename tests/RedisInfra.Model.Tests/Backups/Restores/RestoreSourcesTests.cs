@@ -61,6 +61,28 @@ public sealed class RestoreSourcesTests
         Assert.Equal([$"a-0/{At(0).Id}", $"b-0/{other.Id}"], files.Select(file => file.Name));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(8)]
+    public void Choose_AllShardsWereFlushedTwiceWithinSeconds_TakesTheNamedRoundOnEachShard(int named)
+    {
+        NotedFlush[] other = [At(1, 0) with { ReplicationId = "b" }, At(7, 0) with { ReplicationId = "b" }];
+
+        var sources = Chosen([new("a-0", 0, [At(0, 0), At(8, 0)]), new("b-0", 1, other)], [], At(named).Id);
+
+        Assert.Equal(other[named / 8], sources[1].Aof!.Best.Flush);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Choose_OnlyAMemberWithoutAFlushAnswers_IsUnknownIfThatIsAReplica(bool isReplica)
+    {
+        MemberFlushes[] members = [new("a-0", 0, null), new("a-1", 0, []) { IsReplica = isReplica }];
+
+        Assert.Equal(isReplica, RestoreSources.Choose(members, [], s_all, flushId: null) is SourceChoice.Unknown);
+    }
+
     [Fact]
     public void Choose_AShardDoesNotAnswer_IsUnknownUnlessItIsLeftOut()
     {
