@@ -15,7 +15,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
     private const string Eviction = "eviction", SlowLink = "slow link", Interruption = "interruption";
     private const string Target = "--target", Replace = "--replace";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
-    private const int MaxMishaps = 3;
+    private const int MaxMishaps = 8;
 
     private static readonly string[] s_options =
     [
@@ -92,7 +92,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
             var result = await RunAsync($"redisinfra {step.Command}", mishap, [.. pods.OrderBy(pod => pod.Name)]);
             isApplied = result.Exit == 0 && mishap != Target;
         }
-        while (!isApplied && mishaps.Count < MaxMishaps && random.Next(4) > 0);
+        while (!isApplied && mishaps.Count < MaxMishaps && random.Next(8) > 0);
 
         // A restricted change, such as a larger volume, can't be rolled back once it has begun.
         var runsAgain = random.Next(2) == 0 || step.Kinds.HasFlag(ChangeKind.Refused) || step.Command != Step.Up;

@@ -94,15 +94,15 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         Step? step = null;
         while (step is null)
         {
-            step = random.Next(21) switch
+            step = random.Next(24) switch
             {
-                < 4 => Set(Step.Scale, file, Named(s_counts)),
-                < 9 => Set("set a setting", file, OfOneKind()),
-                < 11 => Set("set a directive", file, _settings.Where(setting => setting.IsDirective)),
-                < 13 => Remove(file),
-                < 15 => GoBack(history),
-                < 18 => RunCommand(file, pods),
-                < 19 => FlushOne(file, pods),
+                < 7 => Set(Step.Scale, file, Named(s_counts)),
+                < 12 => Set("set a setting", file, OfOneKind()),
+                < 14 => Set("set a directive", file, _settings.Where(setting => setting.IsDirective)),
+                < 16 => Remove(file),
+                < 18 => GoBack(history),
+                < 21 => RunCommand(file, pods),
+                < 22 => FlushOne(file, pods),
                 _ => BackUp(file),
             };
         }
