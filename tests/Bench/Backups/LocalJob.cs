@@ -27,7 +27,7 @@ internal sealed class LocalJob(ServerBuild build, IReadOnlyDictionary<string, st
         try
         {
             var start = Stopwatch.GetTimestamp();
-            sidecars.Add(Sidecar(new(rclone, Local(BackupLayout.RcloneArguments.Append("--quiet")))));
+            sidecars.Add(Sidecar(new(rclone, Local(BackupLayout.RcloneArguments))));
             if (settings.Restore is not null)
                 sidecars.Add(Sidecar(build.Command("redis-server", Local(BackupLayout.ServerArguments))));
             var agent = new ProcessStartInfo(
