@@ -20,7 +20,7 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
         var preview = await Project.RunAsync("preview");
         Project.Set($"{Pool}.port", $"{Port}");
 
-        preview.Succeeded();
+        Assert.DoesNotContain("the state is outdated", preview.Succeeded().Output);
     }
 
     [Step]

@@ -41,7 +41,11 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         {
             applied = await ApplyAsync(target, inputs, manager, cancellationToken);
             if (!settings.UpsertExisting && FieldManagers.GiveToCreator(applied, manager) is { } patch)
+            {
                 await cluster.MergePatchAsync(target, patch, CancellationToken.None);
+                // The state needs the new resourceVersion, or the object would look changed.
+                applied = await cluster.GetAsync(target, CancellationToken.None) ?? applied;
+            }
         }
         catch (Exception e)
             when (e is not (PluginException or DiagnosticException) && !IsCancellation(e, cancellationToken))
