@@ -107,12 +107,16 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
     }
 
-    /// <summary>A refusal is only a warning, because the obstacle may be gone when the update gets here.</summary>
     private async Task PreviewBackupAsync(Urn urn, NeededBackup backup)
     {
+        var refusal = backup.Expected is null ? null : backup.Refusals[backup.Expected];
+        // Broken servers may still give a backup, but no backup is ever taken during a restore.
+        if (refusal is not null && backup.Expected == BackupObstacle.UnfinishedRestore)
+            throw new DiagnosticException(refusal);
+
         var unless = backup.Expected is { } expected ? $", if that is possible while {expected.Reason}" : "";
         await log.InfoAsync(urn, EffectKind.Backup, $"a backup is taken first, because {backup.Why}{unless}");
-        if (backup.Expected is { } obstacle && backup.Refusals[obstacle] is { } refusal)
+        if (refusal is not null)
             await log.WarnAsync(urn, $"{refusal with { Severity = Severity.Warning }}");
     }
 

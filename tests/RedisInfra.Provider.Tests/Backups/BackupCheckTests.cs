@@ -132,18 +132,13 @@ public sealed class BackupCheckTests
         _cluster.JobFailure = new(RestoreSecret.Unfinished("prod/cache", "backup one"));
         var inputs = Inputs(s_changes[change]);
 
-        await UpdateAsync(Inputs(s_running), inputs, preview: true);
-        var previewed = string.Join('\n', _engine.Lines.Select(line => line.Message));
+        var previewed = await Record.ExceptionAsync(() => UpdateAsync(Inputs(s_running), inputs, preview: true));
         var refusal = await Record.ExceptionAsync(() => UpdateAsync(Inputs(s_running), inputs));
 
-        Assert.Contains("a restore is unfinished", previewed);
         Assert.Equal(needsConsent, refusal is not null);
+        Assert.Equal(refusal?.Message, previewed?.Message);
         foreach (var code in (refusal?.Message ?? "").Split(' ').Where(word => word.StartsWith("change-")))
-        {
-            Assert.Contains(code, previewed);
             await UpdateAsync(Inputs(s_running), inputs.WithSpec("allowDataLoss", new(code)));
-        }
-
         Assert.Contains(_engine.Lines, line => line.Message.Contains("The update goes on without a backup"));
     }
 
