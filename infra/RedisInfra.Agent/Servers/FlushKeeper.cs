@@ -83,7 +83,8 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         // Between two runs of the server, a repair may have replaced a part by another file with its name.
         var isSameRun = info.Text("run_id") == _state.Before.Text("run_id");
         var observed = await ObserveAsync(info);
-        (_state, var flushes) = FlushPlanner.Next(_state, observed);
+        var (next, flushes) = FlushPlanner.Next(_state, observed);
+        _state = next;
         flushes.ForEach(Note);
 
         var mayFollow = parts.Count > 0 && FlushPlanner.HasContinuousAof(info);

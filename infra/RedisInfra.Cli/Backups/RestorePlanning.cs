@@ -27,7 +27,10 @@ internal sealed class RestorePlanning(
     {
         if (options.Scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
             throw new DiagnosticException(unknown);
+        if (FlushUndo.LeavingRefusal(name, members) is { } refusal)
+            throw new DiagnosticException(refusal);
 
+        members = [.. members.Where(member => member.Shard >= 0)];
         var unanswered = members.Where(member => member.Flushes is null).Select(member => member.Pod).ToList();
         if (unanswered.Count > 0)
             Show([$"These servers couldn't be asked for a flush: {Amounts.List(unanswered)}."]);

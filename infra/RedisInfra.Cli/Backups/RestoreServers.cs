@@ -19,15 +19,10 @@ internal sealed class RestoreServers(LiveDeployment deployment, RestoreInputs in
     public async Task<List<MemberFlushes>> FindFlushesAsync(CancellationToken cancellationToken)
     {
         var replies = await CallAsync(new AgentCall.CheckHealth(), cancellationToken);
-        var found = replies.Select(entry => ToMember(entry.Pod, entry.Reply)).ToLookup(member => member.Shard >= 0);
-        var shards = inputs.Settings.ShardNames();
-        var absent = shards.Select((name, shard) => new MemberFlushes(name, shard, null) { Why = "it has no pod" })
-            .ExceptBy(found[true].Select(member => member.Shard), member => member.Shard);
-
-        // During a scale-in, the pods that leave are no longer declared. No backup can be restored into them.
-        var leaving = found[false].OrderBy(member => member.Pod, StringComparer.Ordinal).Select((member, index) =>
-            member with { Shard = shards.Count + index, Flushes = [.. (member.Flushes ?? []).Where(f => f.IsKept())] });
-        return [.. found[true], .. absent, .. leaving];
+        var members = replies.Select(entry => ToMember(entry.Pod, entry.Reply)).ToList();
+        var absent = inputs.Settings.ShardNames()
+            .Select((name, shard) => new MemberFlushes(name, shard, Flushes: null) { Why = "it has no pod" });
+        return [.. members, .. absent.ExceptBy(members.Select(member => member.Shard), member => member.Shard)];
     }
 
     /// <summary>Sends a call to all servers.</summary>

@@ -61,7 +61,7 @@ public sealed class FlushJourney(Journey.State state) : Journey(state)
         Project.Set("cache.pools.main.shards", "1");
 
         (await Project.UpAsync()).Failed("RI7060");
-        (await RestoreAsync("cache")).Refused($"{Leaving} keeps the AOF");
+        (await RestoreAsync("cache")).Refused($"{Leaving} keeps a flush", "Declare the previous size");
         var refusal = (await Project.RunAsync("preview")).Failed("RI7060", Leaving);
         await Project.RedisAsync(Leaving, "SET k 1");
         await Project.RedisAsync(Leaving, "FLUSHALL");

@@ -17,7 +17,10 @@ internal static class WalkCommand
         };
         var topology = new Option<string?>("--topology") { Description = "Only this topology. Default: all in turn." };
         topology.AcceptOnlyFromAmong("cluster", "sentinel", "standalone", "twemproxy", "zookeeper");
-        var often = new Option<string?>("--often") { Description = "Draws this action more often, such as flush." };
+        var often = new Option<string?>("--often")
+        {
+            Description = "Draws one action of the summary more often, such as flush or scale.",
+        };
         var command = new Command("walk", "Do at random on the lab what users do, and check that no key is lost.")
         {
             seed, minutes, topology, often,

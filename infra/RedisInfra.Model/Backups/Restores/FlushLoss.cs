@@ -24,8 +24,7 @@ public sealed record FlushLoss(int Database, IReadOnlyList<PodFlush> Notes)
 
     public bool IsKept => Best.Flush.IsKept();
 
-    /// <summary>The lowest number, because a pod that is leaving has a number after the declared shards.</summary>
-    public int Shard => Notes.Min(note => note.Shard);
+    public int Shard => Best.Shard;
 
     public DateTimeOffset Time => Best.Flush.Time;
 

@@ -118,6 +118,17 @@ public static class FlushUndo
                 + $"the other shards, or redisinfra restore {name} --backup ID.");
     }
 
+    /// <summary>A Job only reaches the declared shards, so it must wait if only a leaving pod has the AOF.</summary>
+    public static Diagnostic? LeavingRefusal(string name, IReadOnlyList<MemberFlushes> members)
+    {
+        var leaving = members.Where(member => member.Shard < 0).Select(member => member.Pod).ToList();
+        if (KeptFlushes.LostWith(leaving, members.Select(member => (member.Pod, member.Flushes))) is not [var loss, ..])
+            return null;
+        return SharedErrors.NothingRestored.At(
+            name, $"Nothing was written, because {loss.Best.Pod} keeps a flush, and an unfinished scale-in removes it.",
+            remedy: "Declare the previous size, and run up. Then restore, and scale in afterwards.");
+    }
+
     /// <param name="backups">The deployment's backups, the oldest first.</param>
     public static Diagnostic NoFlushRefusal(string name, IEnumerable<BackupRow> backups) => SharedErrors.Flushed.At(
         name, "Nothing was written, because there was no flush within the last day, or it was restored or forgotten.",

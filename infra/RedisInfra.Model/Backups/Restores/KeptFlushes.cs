@@ -25,7 +25,8 @@ public static class KeptFlushes
 
     /// <summary>The risk of a step that would lose these copies; null if there are none.</summary>
     /// <param name="subject">The deployment in messages.</param>
-    public static Risk? RiskOf(string subject, IReadOnlyCollection<FlushLoss> lost)
+    /// <param name="first">The words before the advice to restore.</param>
+    public static Risk? RiskOf(string subject, IReadOnlyCollection<FlushLoss> lost, string first = "first")
     {
         if (lost.Count == 0)
             return null;
@@ -34,7 +35,7 @@ public static class KeptFlushes
         var flushes = Amounts.Clauses(lost.Select(loss => loss.Best.Flush.Describe()).Distinct(), Amounts.MaxNamed);
         var finding = SharedErrors.Flushed.At(
             subject, $"The files of {pods} would be erased, and no other member can undo this: {flushes}.",
-            remedy: "If the flush was an accident, first run redisinfra restore NAME --before-flush. If it wasn't, "
+            remedy: $"If the flush was an accident, {first} run redisinfra restore NAME --before-flush. If it wasn't, "
                 + "run redisinfra restore NAME --forget-flush.");
         return new(RiskKind.Loss, finding) { Loss = "the keys from before a flush" };
     }
@@ -50,5 +51,6 @@ public static class KeptFlushes
         from loss in lost
         group loss by loss.Database into ofDatabase
         let change = Consent.Next($"{ofDatabase.Key}", leavingUids.Order(StringComparer.Ordinal))
-        select (RiskOf(subject, [.. ofDatabase])!, new Consent(allowed, change));
+        let risk = RiskOf(subject, [.. ofDatabase], first: "declare the previous size, run up, and")
+        select (risk!, new Consent(allowed, change));
 }

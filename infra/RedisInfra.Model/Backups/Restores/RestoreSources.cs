@@ -3,7 +3,7 @@ using RedisInfra.Contract.Backups;
 namespace RedisInfra.Model.Backups.Restores;
 
 /// <summary>What the agent of a member has said about flushes.</summary>
-/// <param name="Shard">The number of its shard.</param>
+/// <param name="Shard">The number of its shard; -1 for a pod that an unfinished update removes.</param>
 /// <param name="Flushes">Null if it hasn't answered.</param>
 public sealed record MemberFlushes(string Pod, int Shard, IReadOnlyList<NotedFlush>? Flushes)
 {

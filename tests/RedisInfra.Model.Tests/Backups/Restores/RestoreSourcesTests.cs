@@ -116,6 +116,16 @@ public sealed class RestoreSourcesTests
         Assert.Equal([3], Assert.Single(undone).Databases);
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("other shard", true)]
+    public void LeavingRefusal_ALeavingPodKeepsAFlush_OnlyIfNoDeclaredPodKeepsIt(string id, bool isRefused)
+    {
+        MemberFlushes[] members = [new("a-0", 0, [At(0, 0)]), new("z", -1, [At(0, 0) with { ReplicationId = id }])];
+
+        Assert.Equal(isRefused, FlushUndo.LeavingRefusal("orders", members) is not null);
+    }
+
     [Fact]
     public void PlanAofs_FieldsHadATtl_Warns()
     {
