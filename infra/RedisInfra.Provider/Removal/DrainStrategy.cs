@@ -24,6 +24,9 @@ internal abstract class DrainStrategy<TSpec>(ProviderEnvironment environment, En
     protected abstract Task PreviewDrainAsync(
         Change<TopologyInputs<TSpec>> change, CancellationToken cancellationToken);
 
+    /// <summary>A consent code only matters while members leave.</summary>
+    protected override PropertyBag ComparedIn(PropertyBag inputs) => inputs.Remove("allowDataLoss");
+
     /// <summary>The pods with data.</summary>
     protected virtual IEnumerable<string> PodsOf(TSpec spec) => spec.Pods;
 

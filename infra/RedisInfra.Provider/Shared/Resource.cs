@@ -81,7 +81,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
     /// <summary>Every changed input is an update; another namespace is a replacement.</summary>
     public virtual DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(BaselineOf(request), request.NewInputs, Schema.Identity);
+        PropertyValues.Difference(ComparedIn(BaselineOf(request)), ComparedIn(request.NewInputs), Schema.Identity);
 
     public virtual async Task<CreateResponse> CreateAsync(CreateRequest request, CancellationToken cancellationToken)
     {
@@ -169,6 +169,9 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     /// <summary>The old inputs that a diff compares with. See <see cref="ForcedUpdate"/>.</summary>
     protected static PropertyBag BaselineOf(DiffRequest request) =>
         ForcedUpdate.Baseline(request.OldInputs, request.NewInputs);
+
+    /// <summary>The inputs whose change causes an update.</summary>
+    protected virtual PropertyBag ComparedIn(PropertyBag inputs) => inputs;
 
     protected PropertyBag InputsIn(PropertyBag outputs) =>
         outputs.RemoveRange(outputs.Keys.Except(Schema.Inputs));

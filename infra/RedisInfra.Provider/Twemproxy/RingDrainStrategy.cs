@@ -22,17 +22,14 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
 {
     private const string ChangeIdOutput = "lastChangeId";
 
-    /// <summary>The inputs that only matter when the ring changes.</summary>
-    private static readonly string[] s_settingsOfMoves = ["allowDataLoss", "maxMemory"];
-
     private readonly RingWork _work = new(environment, log, isDrain: true);
 
     /// <summary>
     /// An update needs an answer from every shard. More memory or a consent code may be what a shard needs to start, so
     /// they don't cause an update. Neither do labels, which a pipeline may change in every run.
     /// </summary>
-    public override DiffResponse Diff(DiffRequest request) =>
-        PropertyValues.Difference(ComparedIn(BaselineOf(request)), ComparedIn(request.NewInputs), Schema.Identity);
+    protected override PropertyBag ComparedIn(PropertyBag inputs) =>
+        KubernetesSettings.WithoutLabels(base.ComparedIn(inputs)).Remove("maxMemory");
 
     protected override IEnumerable<string> PodsOf(PoolSpec spec) => spec.ServerPods;
 
@@ -77,9 +74,6 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             await _work.RefuseBeforeNewShardsAsync(change, session, view, cancellationToken);
         }
     }
-
-    private static PropertyBag ComparedIn(PropertyBag inputs) =>
-        KubernetesSettings.WithoutLabels(inputs).RemoveRange(s_settingsOfMoves);
 
     /// <summary>
     /// Gives each change of the declared ring a new id. The id doesn't depend on the keys or on the progress of the
