@@ -33,6 +33,8 @@ internal static class ChangePreview
                 continue;
             if (desired is not null && await IsRefusedAsync(old, desired))
                 return ChangeKind.Refused;
+            if (desired is not null && await IsIgnoredConsentAsync(old, desired))
+                continue;
             kinds |= Of(old, desired);
         }
 
@@ -59,11 +61,7 @@ internal static class ChangePreview
         if (Same(old.Inputs, desired.Inputs))
             return false;
         if (old.Type!.StartsWith("redisinfra:", StringComparison.Ordinal))
-        {
-            var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
-            var request = new DiffRequest(urn, "id", Bag(old.Inputs), Bag(desired.Inputs), [], Bag(old.Inputs));
-            return (await ClusterFor(old).Provider(new()).Diff(request, default)).Replaces is { Count: > 0 };
-        }
+            return (await DiffAsync(old, desired)).Replaces is { Count: > 0 };
 
         string[]? mutable = KindOf(old) switch
         {
@@ -76,6 +74,19 @@ internal static class ChangePreview
 
         static ImmutableDictionary<string, object> SpecOf(MockResourceArgs resource) =>
             (ImmutableDictionary<string, object>)resource.Inputs["spec"];
+    }
+
+    /// <summary>Whether a drain only gets another consent code, for which the provider doesn't update it.</summary>
+    private static async Task<bool> IsIgnoredConsentAsync(MockResourceArgs old, MockResourceArgs desired) =>
+        KindOf(old).EndsWith("Drain")
+        && Same(old.Inputs.Remove("allowDataLoss"), desired.Inputs.Remove("allowDataLoss"))
+        && (await DiffAsync(old, desired)).Diffs is { Count: 0 };
+
+    private static Task<DiffResponse> DiffAsync(MockResourceArgs old, MockResourceArgs desired)
+    {
+        var urn = new Urn($"urn:pulumi:dev::shop::{old.Type}::{old.Name}");
+        var request = new DiffRequest(urn, "id", Bag(old.Inputs), Bag(desired.Inputs), [], Bag(old.Inputs));
+        return ClusterFor(old).Provider(new()).Diff(request, default);
     }
 
     private static ChangeKind Of(MockResourceArgs old, MockResourceArgs? desired) => (KindOf(old), desired) switch
