@@ -23,6 +23,9 @@ public static class RestoreSecret
     /// <summary>The deployment, or "name-pool", whose record has this name.</summary>
     public static string OwnerOf(string secret) => secret[..^$"-{BackupLayout.RestoreRole}".Length];
 
+    /// <summary>The name of the record that belongs to the backups with this name.</summary>
+    public static string NameBeside(string backups) => backups[..^BackupLayout.Role.Length] + BackupLayout.RestoreRole;
+
     /// <summary>The finding of <c>status</c>, and the refusal of a backup.</summary>
     /// <param name="where">The restore or its deployment.</param>
     /// <param name="summary">The text of <see cref="UnfinishedEntry"/>.</param>

@@ -269,7 +269,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     private static async Task<bool> IsRestoringAsync(
         IKubeClient client, BackupJob job, CancellationToken cancellationToken)
     {
-        var name = job.Name[..^BackupLayout.Role.Length] + BackupLayout.RestoreRole;
+        var name = RestoreSecret.NameBeside(job.Name);
         var record = await client.GetAsync(new("v1", "Secret", job.Namespace, name), cancellationToken);
         return record?.SecretText(RestoreSecret.UnfinishedEntry) is [_, ..];
     }

@@ -11,6 +11,8 @@ namespace RedisInfra.Model.Backups.Restores;
 /// </summary>
 public static class KeptFlushes
 {
+    private const string Undo = "redisinfra restore NAME --before-flush";
+
     /// <summary>The losses that no member could undo after these pods have lost their files.</summary>
     /// <param name="members">The flushes of all members; null for a member that hasn't answered.</param>
     public static List<FlushLoss> LostWith(
@@ -25,20 +27,8 @@ public static class KeptFlushes
 
     /// <summary>The risk of a step that would lose these copies; null if there are none.</summary>
     /// <param name="subject">The deployment in messages.</param>
-    /// <param name="first">The words before the advice to restore.</param>
-    public static Risk? RiskOf(string subject, IReadOnlyCollection<FlushLoss> lost, string first = "first")
-    {
-        if (lost.Count == 0)
-            return null;
-
-        var pods = Amounts.List(lost.SelectMany(loss => loss.Notes).Select(note => note.Pod).Distinct());
-        var flushes = Amounts.Clauses(lost.Select(loss => loss.Best.Flush.Describe()).Distinct(), Amounts.MaxNamed);
-        var finding = SharedErrors.Flushed.At(
-            subject, $"The files of {pods} would be erased, and no other member can undo this: {flushes}.",
-            remedy: $"If the flush was an accident, {first} run redisinfra restore NAME --before-flush. If it wasn't, "
-                + "run redisinfra restore NAME --forget-flush.");
-        return new(RiskKind.Loss, finding) { Loss = "the keys from before a flush" };
-    }
+    public static Risk? RiskOf(string subject, IReadOnlyCollection<FlushLoss> lost) =>
+        lost.Count == 0 ? null : Describe(subject, lost, $"If the flush was an accident, first run {Undo}.");
 
     /// <summary>
     /// The risks of a scale-in, each with the consent that allows it. There is one for each database, and it doesn't
@@ -51,6 +41,16 @@ public static class KeptFlushes
         from loss in lost
         group loss by loss.Database into ofDatabase
         let change = Consent.Next($"{ofDatabase.Key}", leavingUids.Order(StringComparer.Ordinal))
-        let risk = RiskOf(subject, [.. ofDatabase], first: "declare the previous size, run up, and")
-        select (risk!, new Consent(allowed, change));
+        let advice = $"If the flush was an accident, declare the previous size, run up, and run {Undo}."
+        select (Describe(subject, [.. ofDatabase], advice), new Consent(allowed, change));
+
+    private static Risk Describe(string subject, IReadOnlyCollection<FlushLoss> lost, string adviceForAccident)
+    {
+        var pods = Amounts.List(lost.SelectMany(loss => loss.Notes).Select(note => note.Pod).Distinct());
+        var flushes = Amounts.Clauses(lost.Select(loss => loss.Best.Flush.Describe()).Distinct(), Amounts.MaxNamed);
+        var finding = SharedErrors.Flushed.At(
+            subject, $"The files of {pods} would be erased, and no other member can undo this: {flushes}.",
+            remedy: $"{adviceForAccident} If it wasn't, run redisinfra restore NAME --forget-flush.");
+        return new(RiskKind.Loss, finding) { Loss = "the keys from before a flush" };
+    }
 }
