@@ -4,7 +4,14 @@ namespace RedisInfra.Cli.Common.Tools;
 /// <param name="Url">The base URL of all releases.</param>
 /// <param name="MirrorVariable">The environment variable that replaces the base URL.</param>
 /// <param name="FileOf">The download that contains a program.</param>
-internal sealed record Release(string Url, string MirrorVariable, Func<string, ReleaseFile> FileOf);
+internal sealed record Release(string Url, string MirrorVariable, Func<string, ReleaseFile> FileOf)
+{
+    /// <summary>
+    /// The SHA-256 of downloads by name, as the makers have published it elsewhere. The checksum of any other download
+    /// comes from the same server as the download, so it only protects against damage.
+    /// </summary>
+    public Dictionary<string, string> Checksums { get; init; } = [];
+}
 
 /// <summary>One download of a release.</summary>
 /// <param name="Path">The file, below the base URL.</param>

@@ -12,13 +12,13 @@ internal static class ReleaseDownload
 
     /// <summary>Writes the program to <paramref name="target"/>, and nothing else.</summary>
     /// <exception cref="IOException">The download failed, or it isn't what was published.</exception>
-    public static async Task SaveAsync(Uri root, ReleaseFile file, string target, CancellationToken cancellationToken)
+    public static async Task SaveAsync(
+        Uri root, Release release, string program, string target, CancellationToken cancellationToken)
     {
+        var file = release.FileOf(program);
         using var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(30) });
-        using var checksums = new MemoryStream();
-        await GetAsync(http, new Uri(root, file.ChecksumPath), checksums, cancellationToken);
-        var published = file.ChecksumIn(System.Text.Encoding.UTF8.GetString(checksums.ToArray()))
-            ?? throw new IOException($"{file.ChecksumPath} has no checksum for {file.Name}");
+        var published = release.Checksums.GetValueOrDefault(file.Name)
+            ?? await ReadChecksumAsync(http, root, file, cancellationToken);
 
         await using var download = File.Create($"{target}.download", 1 << 16, FileOptions.DeleteOnClose);
         await GetAsync(http, new Uri(root, file.Path), download, cancellationToken);
@@ -28,16 +28,25 @@ internal static class ReleaseDownload
             throw new IOException($"{file.Name} doesn't have the published checksum");
 
         download.Position = 0;
-        await using var program = File.Create(target);
+        await using var output = File.Create(target);
         if (file.Entry is null)
-            await download.CopyToAsync(program, cancellationToken);
+            await download.CopyToAsync(output, cancellationToken);
         else if (Path.GetExtension(file.Name) == ".zip")
-            await UnzipAsync(download, file, program, cancellationToken);
+            await UnzipAsync(download, file, output, cancellationToken);
         else
-            await UnpackAsync(download, file, program, cancellationToken);
-        program.Flush(flushToDisk: true);
+            await UnpackAsync(download, file, output, cancellationToken);
+        output.Flush(flushToDisk: true);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(target, Executable);
+    }
+
+    private static async Task<string> ReadChecksumAsync(
+        HttpClient http, Uri root, ReleaseFile file, CancellationToken cancellationToken)
+    {
+        using var checksums = new MemoryStream();
+        await GetAsync(http, new Uri(root, file.ChecksumPath), checksums, cancellationToken);
+        return file.ChecksumIn(System.Text.Encoding.UTF8.GetString(checksums.ToArray()))
+            ?? throw new IOException($"{file.ChecksumPath} has no checksum for {file.Name}");
     }
 
     private static async Task GetAsync(HttpClient http, Uri url, Stream target, CancellationToken cancellationToken)

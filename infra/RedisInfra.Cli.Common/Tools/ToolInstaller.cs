@@ -219,6 +219,6 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         report($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
         Directory.CreateDirectory(Path.Combine(folder, "bin"));
         foreach (var (program, target) in tool.Programs.Zip(ProgramsIn(folder, tool)))
-            await ReleaseDownload.SaveAsync(root, release.FileOf(program), target, cancellationToken);
+            await ReleaseDownload.SaveAsync(root, release, program, target, cancellationToken);
     }
 }

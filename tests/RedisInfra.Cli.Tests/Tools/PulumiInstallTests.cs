@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Tools;
@@ -13,6 +14,11 @@ public sealed class PulumiInstallTests : IDisposable
     private const string Own = "cache/pulumi-3.125.0/bin/pulumi";
     private static readonly string s_archive = PulumiInstall.Tool.Release!.FileOf("pulumi").Path;
     private static readonly string s_name = Path.GetFileName(s_archive);
+
+    /// <summary>The archives of these tests don't have the checksums of the real ones.</summary>
+    private static readonly Tool s_tool =
+        PulumiInstall.Tool with { Release = PulumiInstall.Tool.Release! with { Checksums = [] } };
+
     private readonly Machine _machine = new();
 
     public PulumiInstallTests() => Publish(Entry("pulumi/pulumi-language-go"), Entry("pulumi/pulumi"));
@@ -134,6 +140,15 @@ public sealed class PulumiInstallTests : IDisposable
     }
 
     [Fact]
+    public async Task Find_MirrorWithAnotherArchiveAndItsChecksum_Refuses()
+    {
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+            () => _machine.Installer.FindAsync(PulumiInstall.Tool, _machine.Token));
+
+        Assert.Contains($"download: {s_name} doesn't have the published checksum", refused.Message);
+    }
+
+    [Fact]
     public async Task Find_ChecksumsOnlyOfOtherFiles_Refuses()
     {
         Server.Files[Checksums] = Encoding.ASCII.GetBytes($"{Sha256(Server.Files[s_archive])}  {s_name}.sig\n");
@@ -189,7 +204,7 @@ public sealed class PulumiInstallTests : IDisposable
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => _machine.Installer.FindAsync(PulumiInstall.Tool, cancel.Token));
+            () => _machine.Installer.FindAsync(s_tool, cancel.Token));
         Assert.Empty(_machine.Files);
     }
 
@@ -234,7 +249,7 @@ public sealed class PulumiInstallTests : IDisposable
     }
 
     private async Task<string> FindAsync() =>
-        Assert.Single(await _machine.Installer.FindAsync(PulumiInstall.Tool, _machine.Token));
+        Assert.Single(await _machine.Installer.FindAsync(s_tool, _machine.Token));
 
     private async Task AssertInstallsAsync()
     {
