@@ -81,6 +81,10 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
         if (!mayCreate || !File.Exists(Project.FileOf(Name)))
             throw new DiagnosticException(Unknown(await KnownAsync(Cli, Project, cancellationToken)));
 
+        var backend = Cli.Variables.GetValueOrDefault(PulumiEnvironment.Backend);
+        if (Passphrase.RefuseEmpty(backend, Environment.GetEnvironmentVariable(Passphrase.Variable)) is { } refusal)
+            throw new DiagnosticException(refusal);
+
         // Restore the stack file after "stack init", which writes this machine's salt into it. A team shares that file.
         var text = await File.ReadAllBytesAsync(Project.FileOf(Name), cancellationToken);
         var created = await Cli.ReadAsync(["stack", "init", "--no-select", .. Option], cancellationToken);
