@@ -1,3 +1,5 @@
+using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Servers;
@@ -35,5 +37,17 @@ public sealed record ClusterAccess
         if (Password is null)
             return [];
         return User is null ? ["AUTH", Password] : ["AUTH2", User, Password];
+    }
+
+    /// <summary>
+    /// Whether the name of a client means anything. Any client can choose a name, so it must have logged in as this
+    /// user or as a system user. Redis 5 has no users.
+    /// </summary>
+    /// <param name="client">A line of CLIENT LIST.</param>
+    internal bool TrustsNameOf(InfoText client)
+    {
+        var user = client.Text("user");
+        var isSystemUser = user.StartsWith(PodLayout.SystemUserPrefix, StringComparison.Ordinal);
+        return isSystemUser || user == (User ?? "default") || user == "";
     }
 }

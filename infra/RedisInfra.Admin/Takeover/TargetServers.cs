@@ -137,7 +137,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
         static bool MayWrite(InfoText client)
         {
-            var isOurs = SourceSurveyor.IsInternalUser(client.Text("user")) || client.Text("name") == ClientName;
+            var isOurs = SourceSurveyor.IsInternalUser(client.Text("user"));
             var lastCommand = client.Text("cmd").Split('|')[0];
             return !isOurs && !s_harmlessCommands.Contains(lastCommand);
         }

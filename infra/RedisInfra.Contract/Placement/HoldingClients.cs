@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Contract.Placement;
 
@@ -17,6 +18,8 @@ public static class HoldingClients
         || client.Contains($" user={BackupLayout.User} ", StringComparison.Ordinal)
         || client.Contains($" user={BackupLayout.RestoreUser} ", StringComparison.Ordinal);
 
-    /// <inheritdoc cref="Contains"/>
-    internal static bool IsRun(string client) => client.Contains($" name={RunPrefix}", StringComparison.Ordinal);
+    /// <summary>Any client can choose such a name, but only RedisInfra has the passwords of its users.</summary>
+    /// <inheritdoc cref="Contains" path="/param"/>
+    internal static bool IsRun(string client) => client.Contains($" name={RunPrefix}", StringComparison.Ordinal)
+        && client.Contains($" user={PodLayout.SystemUserPrefix}", StringComparison.Ordinal);
 }

@@ -70,7 +70,7 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>The name of the only client in CLIENT LIST.</summary>
     public string ClientName { get; set; } = "";
 
-    public override string ClientList => $"id=1 name={ClientName} resp=2\n";
+    public override string ClientList => $"id=1 name={ClientName} user=redisinfra-provider resp=2\n";
 
     /// <summary>When the other masters have flagged this member as failed; null if they don't flag it.</summary>
     public long? FailedAt { get; private set; }

@@ -67,7 +67,7 @@ internal sealed class ClusterMember : SimulatedPod
     public bool HasOpenSlot { get; set; }
 
     /// <summary>The name and the user of one more client.</summary>
-    public string OtherClient { get; set; } = "name= user=default";
+    public string OtherClient { get; set; } = "name=redisinfra-move:forged user=default";
 
     public Place Place => _world.Datacenter.PlaceOf(this);
 

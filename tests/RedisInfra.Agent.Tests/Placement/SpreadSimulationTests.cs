@@ -140,7 +140,9 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
                 world.Referee.Forbid("the roles are held", seconds * 1_000);
                 break;
             case 1:
-                var client = world.OneIn(2) ? $"name= user={BackupLayout.User}" : $"name={HoldingClients.RunPrefix}1";
+                var client = world.OneIn(2)
+                    ? $"name= user={BackupLayout.User}"
+                    : $"name={HoldingClients.RunPrefix}1 user=redisinfra-provider";
                 world.Members.ForEach(server => server.OtherClient = client);
                 world.Referee.Forbid("a backup or a command runs", duration);
                 break;

@@ -177,7 +177,7 @@ internal sealed class MigrationLock : INodes
             ReportMissingCheck(member, connection.Refusal ?? replies[0].Text);
         if (replies[0].IsError)
             return [];
-        var clients = NamedClient.Read(replies[0].Text, Prefix);
+        var clients = NamedClient.Read(replies[0].Text, Prefix, Access);
         if (!replies[1].IsError)
         {
             var currentId = replies[1].Integer.ToString(CultureInfo.InvariantCulture);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -10,8 +11,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <param name="Idle">Seconds since its last command.</param>
 internal sealed record NamedClient(string Id, string Address, string Name, string Idle)
 {
-    /// <summary>Reads the clients whose names have a prefix.</summary>
-    public static ImmutableArray<NamedClient> Read(string list, string prefix)
+    /// <summary>Reads the clients whose names have a prefix, and can be trusted.</summary>
+    public static ImmutableArray<NamedClient> Read(string list, string prefix, ClusterAccess access)
     {
         var clients = ImmutableArray.CreateBuilder<NamedClient>();
         // A server has thousands of clients, and rarely one with this prefix, so only matching lines are parsed.
@@ -21,7 +22,8 @@ internal sealed record NamedClient(string Id, string Address, string Name, strin
             if (!line.Contains(wanted, StringComparison.Ordinal))
                 continue;
             var client = InfoText.ParseClient(line.ToString());
-            clients.Add(new(client.Text("id"), client.Text("addr"), client.Text("name"), client.Text("idle")));
+            if (access.TrustsNameOf(client))
+                clients.Add(new(client.Text("id"), client.Text("addr"), client.Text("name"), client.Text("idle")));
         }
         return clients.ToImmutable();
     }

@@ -39,10 +39,12 @@ internal static class RingClients
             var replies = await nodes.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
             var kills = replies[0].Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(InfoText.ParseClient)
-                .Where(client => client.Text("name") != ownName && shouldClose(client))
+                .Where(client => !IsOwn(client) && shouldClose(client))
                 .Select(client => RingCommands.Kill(client.Text("id"))).ToList();
             // An error means that the connection is already closed, which is fine.
             await nodes.SendAsync(member, [.. kills, RingCommands.Ping], default, cancellationToken);
         }
+
+        bool IsOwn(InfoText client) => client.Text("name") == ownName && nodes.Access.TrustsNameOf(client);
     }
 }

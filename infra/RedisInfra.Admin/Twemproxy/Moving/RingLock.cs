@@ -86,7 +86,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
         foreach (var member in members)
         {
             var replies = await this.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
-            others.AddRange(NamedClient.Read(replies[0].Text, Prefix).Where(client => client.Name != Name)
+            others.AddRange(NamedClient.Read(replies[0].Text, Prefix, Access).Where(client => client.Name != Name)
                 .Select(client => (member, client)));
         }
         return others;
