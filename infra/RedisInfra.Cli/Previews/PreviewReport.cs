@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -36,7 +37,7 @@ internal sealed partial record PreviewReport
 
     public string ToMarkdown() => Paragraphs(
         Bullets("**This change can't be deployed:**", Refusals), EffectsOr(EffectTable), Bullets("Warnings:", Warnings),
-        Costs.ToMarkdown(), Escape(Target));
+        Costs.ToMarkdown(), MarkdownText.Escape(Target));
 
     private string EffectsOr(Func<string> format)
     {
@@ -61,13 +62,13 @@ internal sealed partial record PreviewReport
         {
             var word = Effect.WordOf(effect.Kind);
             var kind = effect.Kind == EffectKind.DataLoss ? $"**{word}**" : word;
-            return $"| {kind} | {effect.Deployment} | {Escape(effect.Text)} |";
+            return $"| {kind} | {effect.Deployment} | {MarkdownText.Escape(effect.Text)} |";
         }
     }
 
     private static string Bullets(string heading, IReadOnlyList<string> messages)
     {
-        var bullets = messages.Select(message => $"- {Escape(Publishable(message))}").Distinct();
+        var bullets = messages.Select(message => $"- {MarkdownText.Escape(Publishable(message))}").Distinct();
         return messages.Count == 0 ? "" : $"{heading}\n\n{string.Join('\n', bullets)}";
     }
 
@@ -77,14 +78,9 @@ internal sealed partial record PreviewReport
             ? own.Groups[1].Value
             : "See the log of the preview for a message that isn't repeated here, because it could contain a secret.";
 
-    private static string Escape(string text) => Markup().Replace(text.Trim(), @"\$0").Replace("\n", "<br>");
-
     private static string Paragraphs(params string[] parts) =>
         string.Join("\n\n", parts.Select(part => part.Trim('\n')).Where(part => part != "")) + "\n";
 
     [GeneratedRegex(@"\A(?:error|warning): (RI\d{4} .*)", RegexOptions.Singleline)]
     private static partial Regex OwnMessage();
-
-    [GeneratedRegex("[|<*~]")]
-    private static partial Regex Markup();
 }

@@ -103,7 +103,7 @@ internal sealed class TopView(int limit)
     /// <summary>Any client can choose a key's name, so it is escaped and shortened. JSON also has all bytes.</summary>
     private static StatusCell Name(string column, ReadOnlyMemory<byte> name)
     {
-        var text = KeyText.Format(name.Span);
+        var text = KeyText.Escape(name.Span);
         var quoted = $"\"{text.Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
         return new(column, new { Text = text, Base64 = Convert.ToBase64String(name.Span) }, quoted);
     }

@@ -15,6 +15,11 @@ public static partial class Docs
     /// <summary>Links each page that a text names. <see cref="Diagnostic.Remedy"/> does this by itself.</summary>
     public static string Link(string text) => s_site is null ? text : Link(text, s_site);
 
+    /// <summary>Whether a word is the URL of one of these pages, and nothing else.</summary>
+    public static bool IsLink(string word) => s_site is not null
+        && word.StartsWith($"{s_site}/", StringComparison.Ordinal)
+        && word[s_site.Length..].All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '#' or '-');
+
     internal static string Link(string text, string site) =>
         PagePath().Replace(text, path => $"{site}/{path.Groups["page"]}/");
 

@@ -2,6 +2,7 @@ using System.Text;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 
@@ -85,8 +86,8 @@ internal sealed class KeySampler(INodes nodes, Member master, SizeSample sample)
         if (!_largest.TryGetValue(slot, out var largest))
             return null;
         return largest.Bytes <= slotBytes / 2 && _largestTagged.TryGetValue(slot, out var tagged)
-            ? $"hash tag {{{BigKeySample.FormatName(KeySlot.HashTag(tagged.Name.Span))}}}"
-            : $"key {BigKeySample.FormatName(largest.Name.Span)}";
+            ? $"hash tag {KeyText.Format(KeySlot.HashTag(tagged.Name.Span))}"
+            : $"key {KeyText.Format(largest.Name.Span)}";
     }
 
     private static string Identity(ReadOnlyMemory<byte> name) => Encoding.Latin1.GetString(name.Span);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
@@ -149,7 +148,7 @@ public static class StrandedKeys
             missing.AddRange(await Leftovers.MissingAsync(nodes, group.Key, group, cancellationToken));
         if (missing.Count == 0)
             return null;
-        var names = string.Join(", ", missing.Take(MaxShownKeys).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+        var names = string.Join(", ", missing.Take(MaxShownKeys).Select(key => KeyText.Format(key.Name.Span)));
         return new Finding(view.Member, missing.Count, SlotSet.FromSlots(missing.Select(key => key.Slot)),
             names + (missing.Count > MaxShownKeys ? ", …" : ""));
     }

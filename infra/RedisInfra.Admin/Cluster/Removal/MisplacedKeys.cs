@@ -1,4 +1,3 @@
-using System.Text;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
@@ -42,8 +41,7 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request, AgentC
         }
         if (missing.Count > 0)
         {
-            var names = string.Join(
-                ", ", missing.Take(MaxShownKeys).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+            var names = string.Join(", ", missing.Take(MaxShownKeys).Select(key => KeyText.Format(key.Name.Span)));
             var more = missing.Count > MaxShownKeys ? ", …" : "";
             return Refusal(member, keys.Count,
                 $"of which the slots' owners lack {missing.Count}: {names}{more}");

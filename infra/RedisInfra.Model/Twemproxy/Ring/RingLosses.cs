@@ -41,7 +41,7 @@ public static class RingLosses
 
         var total = shards.Sum(shard => shard.Keys.Count);
         var counts = Amounts.List(shards.Select(shard => $"{Amounts.Count(shard.Keys.Count)} on {shard.Name}"));
-        var examples = shards.SelectMany(shard => shard.Keys.Examples.Select(key => $"\"{key}\" on {shard.Name}"))
+        var examples = shards.SelectMany(shard => shard.Keys.Examples.Select(key => $"{key} on {shard.Name}"))
             .Take(MisplacedKeySample.MaxExamples).ToList();
         var forExample = examples.Count == 0 ? "" : $" Examples are {Amounts.List(examples)}.";
         var finding = TwemproxyErrors.MisplacedKeys.At(

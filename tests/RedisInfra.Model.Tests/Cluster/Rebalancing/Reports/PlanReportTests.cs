@@ -35,7 +35,7 @@ public sealed class PlanReportTests
 
         - functions are copied from a-0 to d-0 first
         - cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        - warning: RI9999 here: \<b\>\`a\|b\` It is odd. Look at it.
+        - warning: RI9999 here: `<b>'a\|b'` It is odd. Look at it.
 
         Fingerprint `0123456789abcdef`
 
