@@ -74,7 +74,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
     private async Task CheckAsync()
     {
         var state = processes.State;
-        if (state.Nutcrackers.LastOrDefault(nutcracker => nutcracker.RetiredAt is null) is not { } current)
+        if (state.Nutcrackers is not [.., var current])
             return;
         var login = new Login(null, current.Password);
         var silentPool = await FindSilentPoolAsync(state.Served(), login);
@@ -128,7 +128,8 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills 
             foreach (var pool in pools)
             {
                 replies = await SendAsync(pool, login, "GET", $"{key}:redisinfra:probe");
-                if (replies is [{ IsError: false } or { ErrorCode: "WRONGTYPE" }])
+                // These errors come from a shard. The declared rules need not allow this key.
+                if (replies is [{ IsError: false } or { ErrorCode: "WRONGTYPE" or "NOPERM" }])
                     return null;
             }
         }

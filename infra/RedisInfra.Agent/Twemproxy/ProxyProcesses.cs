@@ -67,9 +67,6 @@ internal sealed class ProxyProcesses(Pod pod)
             case { Step: ProxyStep.Stop }:
                 await StopAsync();
                 break;
-            case { Step: ProxyStep.Note, Nutcracker: { } changed }:
-                Save(State with { Nutcrackers = [.. others, changed] });
-                break;
             case { Step: ProxyStep.Start, Nutcracker: { } desired }:
                 Save(State with { Nutcrackers = [.. others, desired] });
                 await StartNutcrackerAsync(desired);

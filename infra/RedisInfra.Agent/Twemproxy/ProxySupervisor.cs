@@ -105,7 +105,7 @@ internal sealed class ProxySupervisor : Supervisor
                 RefusedFront = _processes.RefusedFront,
             };
             _kills.Watch(observation, _processes.State.Haproxy);
-            var decision = ProxyPlanner.Next(_processes.DesiredConfiguration, observation, Pod.Time.GetUtcNow());
+            var decision = ProxyPlanner.Next(_processes.DesiredConfiguration, observation);
             await ExecuteAsync(decision);
             if (decision.Step is ProxyStep.Wait or ProxyStep.Refuse or ProxyStep.Serve)
                 return decision;

@@ -29,10 +29,10 @@ public sealed partial class ProxyTests
     }
 
     /// <summary>
-    /// A client keeps its connection while the passwords change, and with it the nutcracker with its password.
+    /// A client keeps its connection, and with it the nutcracker with its password, while that password is accepted.
     /// </summary>
     [Fact]
-    public async Task Access_WithHaProxy_ChangesPasswordsWithoutClosingAConnection()
+    public async Task Access_WithHaProxy_OnlyClosesTheConnectionsOfAWithdrawnPassword()
     {
         const string Desired = "another-password";
         await StartShardsAsync(1);
@@ -44,18 +44,21 @@ public sealed partial class ProxyTests
         Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", $"{Desired}\n{Password}")));
         await using var another = await ConnectAsync(Password);
         await using var desired = await ConnectAsync(Desired);
+        foreach (var one in new[] { client, another })
+            Assert.Equal(1, await one.GetDatabase().StringIncrementAsync($"{one.GetHashCode()}"));
         Assert.Equal(AgentOutcome.Done, await ReloadAsync(("password", Desired)));
 
         await using var late = await ConnectAsync(Desired);
-        foreach (var one in new[] { client, another, desired, late })
+        foreach (var one in new[] { desired, late })
             Assert.Equal(1, await one.GetDatabase().StringIncrementAsync($"{one.GetHashCode()}"));
+        await _pod.UntilAsync(() => Task.FromResult(!client.IsConnected && !another.IsConnected), Token);
         await Assert.ThrowsAsync<RedisConnectionException>(() => ConnectAsync(Password));
         await _pod.UntilReadyAsync(true, Token);
 
         // A change of the ring ends them all.
         await SayAsync(new RingFence(1, true, Ring(0), null), 0);
         Assert.Equal(AgentOutcome.Done, await FollowAsync(isClosed: true));
-        await _pod.UntilAsync(() => Task.FromResult(!client.IsConnected && !late.IsConnected), Token);
+        await _pod.UntilAsync(() => Task.FromResult(!desired.IsConnected && !late.IsConnected), Token);
     }
 
     /// <summary>At the same port, with and without TLS, and at last only with it.</summary>

@@ -94,6 +94,17 @@ public sealed partial class ProxyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Start_RulesOnlyAllowSomeKeys_IsReady()
+    {
+        await StartShardsAsync(1);
+        await CliAsync("-p", $"{_servers[0].Port}", "ACL", "SETUSER", "default", "resetkeys", "~app:*");
+
+        await StartAsync(Args());
+
+        Assert.StartsWith("NOPERM", await CliAsync("GET", "other"));
+    }
+
+    [Fact]
     public async Task Start_TwoPools_ServesBoth()
     {
         await StartShardsAsync(1);

@@ -3,16 +3,10 @@ namespace RedisInfra.Agent.Twemproxy.Planning;
 /// <summary>Decides which processes run in the pod of a proxy. nutcracker only reads its file when it starts.</summary>
 public static class ProxyPlanner
 {
-    /// <summary>
-    /// The time after which a nutcracker with a former password is stopped, because it couldn't log in to a shard that
-    /// restarts.
-    /// </summary>
-    public static readonly TimeSpan RetiresAfter = TimeSpan.FromMinutes(1);
-
     /// <summary>The next step.</summary>
     /// <param name="wanted">What was started, and what the pod mounts.</param>
     /// <param name="observed">What runs.</param>
-    public static ProxyDecision Next(ProxyConfiguration wanted, ProxyObservation observed, DateTimeOffset now)
+    public static ProxyDecision Next(ProxyConfiguration wanted, ProxyObservation observed)
     {
         var state = wanted.State;
         var access = wanted.Access;
@@ -45,7 +39,7 @@ public static class ProxyPlanner
             return new(ProxyStep.Stop, access.HasFront ? "HAProxy is needed now" : "HAProxy isn't needed any more");
         if (!state.HasFront && state.Nutcrackers is [var only] && only.Password != access.Passwords[0])
             return new(ProxyStep.Stop, "the password has changed");
-        return Start(wanted, observed) ?? Retire(wanted, now) ?? new(ProxyStep.Serve, "the proxy is up to date");
+        return Start(wanted, observed) ?? Retire(wanted) ?? new(ProxyStep.Serve, "the proxy is up to date");
     }
 
     /// <summary>
@@ -84,21 +78,11 @@ public static class ProxyPlanner
     private static int FreeNumber(IReadOnlyList<Nutcracker> known) =>
         Enumerable.Range(1, known.Count + 1).Except(known.Select(process => process.Number)).First();
 
-    private static ProxyDecision? Retire(ProxyConfiguration wanted, DateTimeOffset now)
-    {
-        foreach (var process in wanted.State.Nutcrackers)
-        {
-            var isAccepted = wanted.Passwords.Contains(process.Password);
-            if (isAccepted && process.RetiredAt is not null)
-                return new(ProxyStep.Note, $"{process} has an accepted password", process with { RetiredAt = null });
-            if (!isAccepted && process.RetiredAt is null)
-                return new(ProxyStep.Note, $"{process} has a former password", process with { RetiredAt = now });
-            if (!isAccepted && now - process.RetiredAt >= RetiresAfter)
-                return new(ProxyStep.Retire, $"the clients of {process} must use the new password", process);
-        }
-
-        return null;
-    }
+    /// <summary>Ending a nutcracker closes exactly the connections that have logged in with its password.</summary>
+    private static ProxyDecision? Retire(ProxyConfiguration wanted) =>
+        wanted.State.Nutcrackers.FirstOrDefault(process => !wanted.Passwords.Contains(process.Password)) is { } old
+            ? new(ProxyStep.Retire, $"the password of {old} was withdrawn", old)
+            : null;
 }
 
 /// <summary>What an agent sees in the container of a proxy.</summary>
@@ -125,7 +109,7 @@ public sealed record ProxyObservation(bool IsUp, ILookup<int, int> Nutcrackers, 
 
 /// <summary>A step with its reason.</summary>
 /// <param name="Reason">Why, for people.</param>
-/// <param name="Nutcracker">The process that the step is about, as it is afterwards.</param>
+/// <param name="Nutcracker">The process that the step is about.</param>
 public sealed record ProxyDecision(ProxyStep Step, string Reason, Nutcracker? Nutcracker = null);
 
 /// <summary>What the agent of a proxy does next.</summary>
@@ -144,9 +128,6 @@ public enum ProxyStep
     /// Start HAProxy. It inherits the listening sockets of the previous HAProxy, without closing a connection.
     /// </summary>
     StartFront,
-
-    /// <summary>Record whether the password of a nutcracker is accepted.</summary>
-    Note,
 
     /// <summary>End one nutcracker.</summary>
     Retire,

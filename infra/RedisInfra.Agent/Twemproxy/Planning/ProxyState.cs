@@ -34,9 +34,6 @@ public sealed record ProxyState(IReadOnlyList<ProxyPool>? Pools = null, bool Has
 /// <param name="Password">The process's password; "" for none.</param>
 public sealed record Nutcracker(int Number, string Password)
 {
-    /// <summary>The time since which the process's password is no longer accepted; null while it is accepted.</summary>
-    public DateTimeOffset? RetiredAt { get; init; }
-
     /// <summary>The process's number, never the password.</summary>
     public override string ToString() => $"nutcracker {Number}";
 }

@@ -27,19 +27,16 @@ public sealed class ProxyPlannerTests
         Assert.Equal(master, ProxyPlanner.MasterBy([first, second, third]));
 
     [Theory]
-    [InlineData("new", null, ProxyStep.Note)]
-    [InlineData("new", 59, ProxyStep.Serve)]
-    [InlineData("new", 60, ProxyStep.Retire)]
-    [InlineData("new old", 60, ProxyStep.Note)]
-    public void Next_FormerPassword_ServesItsClientsForAMinute(string accepted, int? secondsAgo, ProxyStep step)
+    [InlineData("new", ProxyStep.Retire)]
+    [InlineData("new old", ProxyStep.Serve)]
+    public void Next_WithdrawnPassword_EndsItsNutcrackerAtOnce(string accepted, ProxyStep step)
     {
-        var now = DateTimeOffset.UnixEpoch.AddDays(1);
-        var old = new Nutcracker(1, "old") { RetiredAt = secondsAgo is { } ago ? now.AddSeconds(-ago) : null };
+        var old = new Nutcracker(1, "old");
         var state = new ProxyState([s_pool], HasFront: true) { Nutcrackers = [old, new(2, "new")], Haproxy = 9 };
         var wanted = new ProxyConfiguration(state, new(accepted.Split(' '), ["plain", "haproxy"], null), "", 1, []);
         var seen = new ProxyObservation(true, state.Nutcrackers.ToLookup(one => one.Number, one => one.Number), [9]);
 
-        var decision = ProxyPlanner.Next(wanted with { State = state with { Front = wanted.Front } }, seen, now);
+        var decision = ProxyPlanner.Next(wanted with { State = state with { Front = wanted.Front } }, seen);
 
         Assert.Equal(step, decision.Step);
     }
@@ -57,7 +54,7 @@ public sealed class ProxyPlannerTests
             RefusedFront = hasFailed ? wanted.Front : null,
         };
 
-        Assert.Equal(step, ProxyPlanner.Next(wanted, seen, DateTimeOffset.UnixEpoch).Step);
+        Assert.Equal(step, ProxyPlanner.Next(wanted, seen).Step);
     }
 
     [Theory]
