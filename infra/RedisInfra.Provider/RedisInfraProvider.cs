@@ -48,6 +48,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new PodFilesResource(environment, log),
             new CredentialsResource(environment, log),
             new GeneratedPasswordResource(copies, log),
+            new ExistingPasswordResource(environment, log),
             new GeneratedCertificateResource(environment, log, copies),
             new IssuedCertificateResource(environment, log),
             new LoadBalancerAddressesResource(environment, log),

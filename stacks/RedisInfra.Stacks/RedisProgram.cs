@@ -16,7 +16,6 @@ internal static class RedisProgram
         try
         {
             var deployments = await StackFile.ReadAsync(Deployment.Instance.StackName, await ReadConfigAsync());
-            await Passwords.RequireSecretsAsync(deployments);
             var endpoints = deployments.SelectMany(deployment => deployment.Declare()).ToList();
             var outputs = new Dictionary<string, object?>
             {

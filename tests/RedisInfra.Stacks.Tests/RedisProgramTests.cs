@@ -69,7 +69,6 @@ public sealed class RedisProgramTests
         Assert.Equal($"carts.{expected}.svc:6379", await OutputUtilities.GetValueAsync(endpoints["carts"]));
     }
 
-    /// <summary>It is in use, so it may be short.</summary>
     [Theory]
     [InlineData("cluster")]
     [InlineData("standalone")]
@@ -80,16 +79,6 @@ public sealed class RedisProgramTests
         var connections = (Dictionary<string, Output<string>>)outputs["connectionStrings"]!;
         Assert.EndsWith(",password=short", await OutputUtilities.GetValueAsync(connections["orders"]));
         Assert.True(await Output.IsSecretAsync(connections["orders"]));
-    }
-
-    [Fact]
-    public async Task Declare_PasswordSecretWithoutTheKey_SaysItsKeys()
-    {
-        var failure = await Assert.ThrowsAnyAsync<Exception>(() => RunAsync(OfSecret("standalone", "password")));
-
-        Assert.All(
-            ["RI1141 RedisStandalone \"orders\": ", "data/shop", "\"password\"", ": redis-password."],
-            part => Assert.Contains(part, failure.ToString()));
     }
 
     private static Dictionary<string, string> OfSecret(string topology, string key) => new()
@@ -197,12 +186,8 @@ public sealed class RedisProgramTests
         public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
         {
             var isPassword = args.Type!.EndsWith("Password", StringComparison.Ordinal);
-            if (args.Id == "data/shop")
-            {
-                var data = ImmutableDictionary<string, object>.Empty.Add(
-                    "redis-password", Convert.ToBase64String("short"u8));
-                return Task.FromResult<(string?, object)>((args.Id, args.Inputs.Add("data", data)));
-            }
+            if (args.Type == "redisinfra:index:ExistingPassword")
+                return Task.FromResult<(string?, object)>((args.Name, args.Inputs.Add("current", "short")));
 
             return Task.FromResult<(string?, object)>(
                 (args.Name, isPassword ? args.Inputs.Add("result", "generated") : args.Inputs));

@@ -24,7 +24,7 @@ public sealed class RedisCluster : RedisComponent
     public RedisCluster(string name, RedisClusterArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        args = ExistingPassword.Resolve(this, args);
+        args = Inputs.Copy(args);
         var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
         this.Warn(RedisClusterValidation.Warn(name, args));
         var scope = new ClusterScope(args, target);
@@ -79,7 +79,7 @@ public sealed class RedisCluster : RedisComponent
         {
             Pods = Labels.Text(scope.Selector),
             SystemUsers = [SystemUser.Admin, SystemUser.Provider, replica, .. scope.OptionalUsers],
-            UserLines = users.Lines,
+            Users = users.Users,
             Tls = ServerTls.Create(scope, args.Tls, [scope.Name, $"*.{scope.NodesName}"], external.Hosts),
             ExternalAddresses = external.File,
         });

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Components;
 
@@ -11,11 +12,19 @@ internal sealed record CredentialsContent
     /// <summary>The users that the component itself needs.</summary>
     public required IReadOnlyList<SystemUser> SystemUsers { get; init; }
 
-    /// <summary>The lines of redis.conf for the users of applications.</summary>
-    public required Output<string> UserLines { get; init; }
+    /// <summary>The users of applications at the servers.</summary>
+    public required IReadOnlyList<AclUser> Users { get; init; }
 
-    /// <summary>The lines of sentinel.conf for the users of applications; null without Sentinels.</summary>
-    public Output<string>? SentinelUserLines { get; init; }
+    /// <summary>The users of applications at the Sentinels; null without Sentinels.</summary>
+    public IReadOnlyList<AclUser>? SentinelUsers { get; init; }
+
+    /// <inheritdoc cref="CredentialsSpec.Logins"/>
+    public IReadOnlyList<DeclaredLogin> Logins =>
+    [
+        .. Users.Select(user => user.Password?.Describe(user.Name, isAtSentinels: false))
+            .Concat((SentinelUsers ?? []).Select(user => user.Password?.Describe(user.Name, isAtSentinels: true)))
+            .OfType<DeclaredLogin>(),
+    ];
 
     /// <summary>The TLS settings of the servers; null without TLS.</summary>
     public ServerTls? Tls { get; init; }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Contract.Security;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -9,7 +10,7 @@ namespace RedisInfra.Components;
 /// <param name="violations">Receives the findings.</param>
 internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
 {
-    private const int MinLength = ServerDefaults.MinPasswordLength;
+    private const int MinLength = PasswordText.MinLength;
 
     /// <summary>Checks the password of a default user. An empty password means that clients don't log in.</summary>
     public void OfDefaultUser(string field, Input<string>? password) =>
@@ -113,7 +114,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
             violations.Add(ArgumentErrors.WeakPassword, field, $"The password has {Length(value)}.", remedy: remedy);
         }
 
-        if (value.Any(c => c is <= ' ' or > '~' or ','))
+        if (!PasswordText.HasValidCharacters(value))
         {
             violations.Add(
                 ArgumentErrors.InvalidValue, field,

@@ -1,6 +1,8 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Security;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Components;
 
@@ -13,8 +15,10 @@ namespace RedisInfra.Components;
 /// <param name="Secret">The resource that writes the Secret, and waits until running pods use it.</param>
 /// <param name="Tls">The TLS settings of servers; null without TLS.</param>
 /// <param name="Proxies">What clients of twemproxy use; null without twemproxy.</param>
+/// <param name="Passwords">The passwords that come from other people's Secrets.</param>
 internal sealed record PodCredentials(
-    SystemSeed Seed, Output<string> SecretName, Credentials Secret, ServerTls? Tls, ProxyCredentials? Proxies)
+    SystemSeed Seed, Output<string> SecretName, Credentials Secret, ServerTls? Tls, ProxyCredentials? Proxies,
+    PasswordMounts Passwords)
 {
     /// <summary>The folder of the files in a pod.</summary>
     public const string Folder = PodLayout.AccessFolder;
@@ -23,7 +27,7 @@ internal sealed record PodCredentials(
     public const string Users = "users";
 
     /// <summary>The key of the Sentinels' users in the Secret.</summary>
-    private const string SentinelUsers = "sentinel-users";
+    public const string SentinelUsers = "sentinel-users";
 
     /// <summary>The file with the passwords that twemproxy shares with its clients, one on each line.</summary>
     public const string Password = "password";
@@ -71,19 +75,22 @@ internal sealed record PodCredentials(
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;
-        var args = new Credentials.Args(new(content.Pods, Labels.Create(scope.Name, "access")))
+        var spec = new CredentialsSpec(content.Pods, Labels.Create(scope.Name, "access")) { Logins = content.Logins };
+        var args = new Credentials.Args(spec)
         {
             Name = name,
             Kubernetes = kubernetes,
         };
 
-        args.Users.Add(Users, WithSystemUsers(content.UserLines, seed, content.SystemUsers, user => user.Rules));
-        if (content.SentinelUserLines is { } sentinelLines)
+        args.Users.Add(Users, WithSystemUsers(content.Users, seed, content.SystemUsers, user => user.Rules));
+        if (content.SentinelUsers is { } sentinelUsers)
         {
-            var lines = WithSystemUsers(sentinelLines, seed, content.SystemUsers, user => user.SentinelRules);
+            var lines = WithSystemUsers(sentinelUsers, seed, content.SystemUsers, user => user.SentinelRules);
             args.Users.Add(SentinelUsers, lines);
         }
 
+        var passwords = new PasswordMounts(scope.Args, content);
+        args.Files.Add(PasswordSources.File, passwords.Sources);
         foreach (var user in content.SystemUsers)
             args.Files.Add(user.Task, seed.PasswordOf(user));
         foreach (var server in scope.Args.Servers)
@@ -100,7 +107,7 @@ internal sealed record PodCredentials(
         }
 
         var secret = new Credentials(scope.ChildName("access"), args, scope.Child());
-        return new PodCredentials(seed, name, secret, tls, content.Proxies);
+        return new PodCredentials(seed, name, secret, tls, content.Proxies, passwords);
     }
 
     /// <summary>Adds the files with the open ports and the certificate.</summary>
@@ -130,15 +137,15 @@ internal sealed record PodCredentials(
 
     /// <summary>The volume of a Redis server.</summary>
     public VolumeArgs VolumeForServer(params SystemUser[] logins) =>
-        Files([(Users, Users), (SettingsKey, LiveSettings.File), .. PasswordFiles(logins)]);
+        Files([.. UserFiles(Users), (SettingsKey, LiveSettings.File), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a member of a Redis Cluster.</summary>
     public VolumeArgs VolumeForClusterMember(params SystemUser[] logins) =>
-        Files([(Users, Users), (SettingsKey, LiveSettings.File), (External, External), .. PasswordFiles(logins)]);
+        Files([.. UserFiles(Users), (SettingsKey, LiveSettings.File), (External, External), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a Sentinel.</summary>
     public VolumeArgs VolumeForSentinel(params SystemUser[] logins) =>
-        Files([(SentinelUsers, Users), .. PasswordFiles(logins)]);
+        Files([.. UserFiles(SentinelUsers), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a twemproxy.</summary>
     public VolumeArgs VolumeForProxy() =>
@@ -194,6 +201,9 @@ internal sealed record PodCredentials(
         return new VolumeArgs { Name = Volume, Secret = source };
     }
 
+    private static (string Key, string File)[] UserFiles(string key) =>
+        [(key, Users), (PasswordSources.File, PasswordSources.File)];
+
     private static IEnumerable<(string Key, string File)> PasswordFiles(params SystemUser[] users) =>
         users.Select(user => (user.Task, user.Task));
 
@@ -205,10 +215,10 @@ internal sealed record PodCredentials(
 
     /// <summary>Appends a line for each system user that has rules at this kind of server.</summary>
     private static Output<string> WithSystemUsers(
-        Output<string> applicationLines, SystemSeed seed, IEnumerable<SystemUser> users,
+        IEnumerable<AclUser> applications, SystemSeed seed, IEnumerable<SystemUser> users,
         Func<SystemUser, string?> rulesOf)
     {
-        var lines = new List<Output<string>> { applicationLines };
+        var lines = applications.Select(user => user.Line).ToList();
         foreach (var user in users)
         {
             if (rulesOf(user) is { } rules)

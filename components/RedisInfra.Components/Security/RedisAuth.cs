@@ -1,6 +1,4 @@
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Random;
 
 namespace RedisInfra.Components;
@@ -10,10 +8,13 @@ namespace RedisInfra.Components;
 /// <param name="Password">The password, always marked as secret; empty if clients don't log in.</param>
 /// <param name="SecretName">The name of the Secret.</param>
 /// <param name="Secret">The Secret.</param>
-internal sealed record RedisAuth(string? User, Output<string> Password, string SecretName, Secret Secret)
+internal sealed record RedisAuth(string? User, Output<string> Password, string SecretName, PodFiles Secret)
 {
     /// <summary>The key of the password in the Secret.</summary>
     public const string Key = "password";
+
+    /// <summary>The role of the Secret, and of the default user's password.</summary>
+    public const string Role = "auth";
 
     /// <summary>By default, an idle client or a subscriber only notices a dead node after more than a minute.</summary>
     private const string KeepAliveOption = ",keepAlive=10";
@@ -22,24 +23,20 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     private const int RevisionLength = 8;
 
     /// <param name="scope">The component's scope.</param>
-    /// <param name="given">The declared password; null to generate one.</param>
+    /// <param name="password">The password.</param>
     /// <param name="labels">The labels of the Secret.</param>
-    /// <param name="role">The role of the children, which is part of their names.</param>
+    /// <param name="role">The role of the Secret, which is part of its name.</param>
     /// <param name="user">The name of the user; null for the default user.</param>
     public static RedisAuth Create(
-        ComponentScope scope, Input<string>? given, Dictionary<string, string> labels, string role = "auth",
+        ComponentScope scope, UserPassword password, Dictionary<string, string> labels, string role = Role,
         string? user = null)
     {
         var secretName = scope.ObjectName(role);
-        var password = Output.CreateSecret(given?.ToOutput() ?? Generated(scope, role));
-        var data = new InputMap<string> { [Key] = password };
+        var data = new InputMap<string> { [Key] = password.Current };
         if (user is not null)
             data.Add("username", user);
-        var secret = new Secret(
-            scope.ChildName(role),
-            new SecretArgs { Metadata = scope.Meta(secretName, labels), Type = "Opaque", StringData = data },
-            scope.Child());
-        return new RedisAuth(user, password, secretName, secret);
+        var secret = PodFiles.DeclareMutable(scope, role, new(secretName, labels), data);
+        return new RedisAuth(user, password.Current, secretName, secret);
     }
 
     /// <summary>The connection string for StackExchange.Redis.</summary>

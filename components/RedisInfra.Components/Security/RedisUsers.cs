@@ -1,72 +1,37 @@
-using System.Collections.Immutable;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declared ACL users. A Secret contains their passwords for applications, with a key for each user.</summary>
-/// <param name="Passwords">The passwords by user, always marked as secret.</param>
-/// <param name="Lines">The lines of redis.conf.</param>
-internal sealed record RedisUsers(ImmutableSortedDictionary<string, Output<string>> Passwords, Output<string> Lines)
+/// <summary>The passwords of declared users. A Secret has them for applications, with a key for each user.</summary>
+internal static class RedisUsers
 {
-    /// <summary>Lets every user hear of a promotion, whichever channels and commands its own rules allow.</summary>
-    internal const string RefreshSelector = $"(resetchannels &{PodLayout.RefreshChannel} +subscribe)";
-
     /// <param name="scope">The component's scope.</param>
-    /// <param name="declared">The users.</param>
-    /// <param name="owner">The first part of the Secret's name.</param>
-    /// <param name="labels">The labels of the Secret.</param>
-    /// <param name="ofSentinels">Whether these are users of Sentinels, and not of servers.</param>
-    /// <param name="known">
-    /// Users that are already declared. A user without a declared password gets the password of the user with the same
-    /// name here.
-    /// </param>
-    /// <returns>The users; null if none are declared.</returns>
-    public static RedisUsers? Create(
-        ComponentScope scope, IReadOnlyList<RedisUserArgs> declared, string owner, Dictionary<string, string> labels,
-        bool ofSentinels = false, RedisUsers? known = null)
+    /// <param name="declared">The users. An entry for the default user only has rules, and is left out.</param>
+    /// <param name="role">The role of each user among the component's children.</param>
+    /// <param name="secret">The name and the labels of the Secret.</param>
+    /// <param name="known">A user without a password of its own gets those of the user with the same name here.</param>
+    public static SortedDictionary<string, UserPassword> DeclarePasswords(
+        ComponentScope scope, IEnumerable<RedisUserArgs> declared, string role,
+        (string Name, Dictionary<string, string> Labels) secret, IEnumerable<AclUser> known)
     {
-        if (declared.Count == 0)
-            return null;
-        var role = ofSentinels ? "sentinel-user" : "user";
-        var passwords = declared.ToImmutableSortedDictionary(
-            user => user.Name, user => Password(scope, user, role, known), StringComparer.Ordinal);
-        var name = scope.Namespace.Apply(_ => $"{owner}-users");
-        _ = new Secret(
-            scope.ChildName($"{role}s"),
-            new SecretArgs { Metadata = scope.Meta(name, labels), Type = "Opaque", StringData = Map(passwords) },
-            scope.Child());
-        var lines = declared.OrderBy(user => user.Name)
-            .Select(user => LineOf(user, passwords[user.Name], ofSentinels));
-        return new RedisUsers(passwords, Output.All(lines).Apply(known => string.Concat(known)));
+        var passwords = new SortedDictionary<string, UserPassword>(StringComparer.Ordinal);
+        var files = new InputMap<string>();
+        foreach (var user in Named(declared))
+        {
+            var hasOwn = user.Password is not null || user.PasswordSecret is not null;
+            var inherited = hasOwn ? null : known.FirstOrDefault(other => other.Name == user.Name)?.Password;
+            var password = inherited
+                ?? UserPassword.Declare(scope, $"{role}-{user.Name}", user.Password, user.PasswordSecret);
+            passwords[user.Name] = password.Accepting(user.PreviousPassword);
+            files.Add(user.Name, password.Current);
+        }
+
+        if (passwords.Count > 0)
+            PodFiles.DeclareMutable(scope, $"{role}s", new(secret.Name, secret.Labels), files);
+        return passwords;
     }
 
-    private static Output<string> LineOf(RedisUserArgs user, Output<string> password, bool ofSentinels)
-    {
-        var rules = ofSentinels
-            ? (user.Rules ?? ServerUsers.OpenSentinelRules).ToOutput()
-            : (user.Rules ?? ServerUsers.ApplicationRules).Apply(own => $"{own} {RefreshSelector}");
-        return Output.Tuple(rules, password, Inputs.Text(user.PreviousPassword))
-            .Apply(parts => UserLines.Format(user.Name, rules: parts.Item1, parts.Item2, parts.Item3));
-    }
-
-    private static Output<string> Password(
-        ComponentScope scope, RedisUserArgs user, string role, RedisUsers? known)
-    {
-        if (user.Password is { } given)
-            return Output.CreateSecret(given.ToOutput());
-        if (known is not null && known.Passwords.TryGetValue(user.Name, out var same))
-            return same;
-        return Output.CreateSecret(RedisAuth.Generated(scope, $"{role}-{user.Name}"));
-    }
-
-    private static InputMap<string> Map(ImmutableSortedDictionary<string, Output<string>> passwords)
-    {
-        var map = new InputMap<string>();
-        foreach (var (name, password) in passwords)
-            map.Add(name, password);
-        return map;
-    }
+    /// <summary>The declared users other than the default user.</summary>
+    public static List<RedisUserArgs> Named(IEnumerable<RedisUserArgs> declared) =>
+        [.. declared.Where(user => user.Name != AclUser.Default)];
 }

@@ -43,11 +43,9 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     /// <summary>The bindings of the connection string's user, and of each declared user.</summary>
     public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port)
     {
-        yield return new(Name: null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password);
-        if (users.DeclaredUsers is null)
-            yield break;
-        foreach (var (user, password) in users.DeclaredUsers.Passwords)
-            yield return new(Name: user, service, port, user, password);
+        yield return new(Name: null, service, port, users.Auth.User ?? AclUser.Default, users.Auth.Password);
+        foreach (var user in users.Users.Where(user => user.Name != AclUser.Default))
+            yield return new(user.Name, service, port, user.Name, user.Password!.Current);
     }
 
     public Output<string> HostIn(Output<string> ns) => ns.Apply(name => $"{Service}.{name}.svc");
@@ -90,7 +88,8 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
             data.Add(key, value);
         var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
         var secret = PodFiles.DeclareMutable(
-            scope, Role, spec, Output.CreateSecret(data.ToOutput()), [scope.Credentials.Secret, .. served]);
+            scope, Role, spec, Output.CreateSecret(data.ToOutput()), scope.Args.BindingAnnotations,
+            [scope.Credentials.Secret, .. served]);
         return secret.Urn.Apply(_ => name);
     }
 }

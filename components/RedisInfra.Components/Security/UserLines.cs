@@ -1,4 +1,4 @@
-using RedisInfra.Model.Security;
+using RedisInfra.Contract.Security;
 
 namespace RedisInfra.Components;
 
@@ -14,12 +14,13 @@ internal static class UserLines
     public static string Format(string name, string rules, params IEnumerable<string> passwords)
     {
         var digests = passwords.Where(password => !string.IsNullOrEmpty(password)).Distinct(StringComparer.Ordinal)
-            .Select(password => $"#{Naming.Digest(password, 64)}");
+            .Select(PasswordText.ToAclWord);
         return $"user {name} reset on {string.Join(' ', digests.Concat(Words(rules)))}\n";
     }
 
     /// <summary>The line of a user that needs no password.</summary>
-    public static string Open(string name, string rules) => $"user {name} reset on {AclLines.NoPassword} {rules}\n";
+    public static string Open(string name, string rules) =>
+        $"user {name} reset on {PasswordText.NoPassword} {rules}\n";
 
     /// <summary>The line of a user that can't log in.</summary>
     public static string Off(string name) => $"user {name} reset off\n";

@@ -33,6 +33,7 @@ internal static class UserRules
         foreach (var user in users)
         {
             var argument = $"{field}[\"{user.Name}\"]";
+            CheckSourceOfPassword(argument, user, violations);
             passwords.Check($"{argument}.Password", user.Password);
             passwords.Check($"{argument}.PreviousPassword", user.PreviousPassword);
             violations.Check(user.Rules, rules => CheckRules($"{argument}.Rules", rules, syntax, violations));
@@ -52,6 +53,21 @@ internal static class UserRules
         }
     }
 
+    private static void CheckSourceOfPassword(string argument, RedisUserArgs user, Violations violations)
+    {
+        var hasOnlyRules = user is { Password: null, PasswordSecret: null, PreviousPassword: null };
+        if (user.Name == AclUser.Default && !hasOnlyRules)
+        {
+            violations.Add(
+                ArgumentErrors.Conflict, argument, "The entry of the default user can only have `Rules`.",
+                remedy: "Set its password in the `Password` or `PasswordSecret` of the deployment.");
+        }
+        else if (user is { Password: not null, PasswordSecret: not null })
+        {
+            violations.AddConflict($"{argument}.PasswordSecret", "`Password` is set", "A user has only one password.");
+        }
+    }
+
     private static void CheckNames(string field, IReadOnlyList<RedisUserArgs> users, Violations violations)
     {
         foreach (var user in users)
@@ -63,7 +79,7 @@ internal static class UserRules
                     $"The name of a user has up to {Naming.MaxLabelLength} letters, digits, hyphens, dots and "
                     + "underscores, and starts with a letter or a digit.");
             }
-            else if (user.Name == "default" || user.Name.StartsWith(SystemUser.Prefix, StringComparison.Ordinal))
+            else if (user.Name.StartsWith(SystemUser.Prefix, StringComparison.Ordinal))
             {
                 violations.AddReservedName(field, user.Name);
             }

@@ -25,7 +25,7 @@ public sealed class RedisSentinel : RedisComponent
     public RedisSentinel(string name, RedisSentinelArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        args = ExistingPassword.Resolve(this, args);
+        args = Inputs.Copy(args);
         var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
         this.Warn(RedisSentinelValidation.Warn(name, args));
         var scope = new RedisSentinelScope(args, target);

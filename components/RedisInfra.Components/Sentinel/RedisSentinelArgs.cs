@@ -77,10 +77,10 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// Sentinels and members.
     /// </summary>
     /// <value>
-    /// At most 100; none unless set. A user that also exists in <see cref="RedisServerArgs.Users"/> has the same
+    /// At most 100; none unless set. A user that also exists in <see cref="RedisComponentArgs.Users"/> has the same
     /// password unless it declares its own.
     /// </value>
-    [OnChange(ChangeKind.Live)]
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public List<RedisUserArgs> SentinelUsers { get; set; } = [];
 
     /// <summary>

@@ -4,44 +4,37 @@ namespace RedisInfra.Components;
 
 /// <summary>The users of members and Sentinels.</summary>
 /// <param name="Members">The users of applications at the members.</param>
-/// <param name="Sentinels">The declared users of the Sentinels; null if there are none.</param>
+/// <param name="Sentinels">The users of applications at the Sentinels.</param>
 /// <param name="Credentials">All users, for the pods.</param>
-internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, PodCredentials Credentials)
+internal sealed record SentinelUsers(ServerUsers Members, IReadOnlyList<AclUser> Sentinels, PodCredentials Credentials)
 {
-    /// <summary>The password of the Sentinels' default user; null if that user can't log in.</summary>
-    private Output<string>? DefaultPassword { get; init; }
+    private const string AuthRole = "sentinel-auth";
 
     /// <summary>Declares the users. A shard of a twemproxy pool has the users of its pool instead.</summary>
     public static SentinelUsers Create(RedisSentinelScope scope, SentinelExternal external)
     {
         var args = scope.Args;
         if (args.Pool is { } pool)
-        {
-            var poolUsers = new ServerUsers(pool.Auth, DeclaredUsers: null, Lines: Output.Create(""));
-            return new SentinelUsers(poolUsers, Sentinels: null, pool.Credentials);
-        }
+            return new SentinelUsers(new ServerUsers(pool.Auth, Users: []), Sentinels: [], pool.Credentials);
 
         var labels = Labels.ForPods(scope.SentinelSelector);
         var members = ServerUsers.Create(scope, args);
-        var sentinels = RedisUsers.Create(
-            scope, args.SentinelUsers, scope.SentinelName, labels, ofSentinels: true, members.DeclaredUsers);
+        var passwords = RedisUsers.DeclarePasswords(
+            scope, args.SentinelUsers, "sentinel-user", ($"{scope.SentinelName}-users", labels), members.Users);
 
-        var password = members.Auth.Password;
-        var previousPassword = args.PreviousPassword;
+        var ofDefault = members.DefaultPassword;
         if (args.SentinelPassword is { } given)
         {
-            password = RedisAuth.Create(scope, given, labels, "sentinel-auth").Password;
-            previousPassword = null;
+            ofDefault = UserPassword.Declare(scope, AuthRole, given);
+            RedisAuth.Create(scope, ofDefault, labels, AuthRole);
         }
 
-        var sentinelLines = args.DefaultUser
-            ? ServerUsers.LinesOf(password, previousPassword, sentinels, ofSentinels: true)
-            : ServerUsers.LinesWithoutDefault(sentinels);
-        var credentials = DeclareCredentials(scope, members.Lines, sentinelLines, external);
-        return new SentinelUsers(members, sentinels, credentials)
-        {
-            DefaultPassword = args.DefaultUser ? password : null,
-        };
+        AclUser[] sentinels =
+        [
+            AclUser.AtSentinels(args.SentinelUsers, AclUser.Default, args.DefaultUser ? ofDefault : null),
+            .. passwords.Select(user => AclUser.AtSentinels(args.SentinelUsers, user.Key, user.Value)),
+        ];
+        return new SentinelUsers(members, sentinels, DeclareCredentials(scope, members.Users, sentinels, external));
     }
 
     /// <summary>
@@ -51,14 +44,14 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
     /// </summary>
     public IEnumerable<(string Key, Output<string> Value)> SentinelBindingKeys(string user)
     {
-        var password = user == ServerUsers.Default ? DefaultPassword : Sentinels?.Passwords.GetValueOrDefault(user);
-        if (password is null)
+        if (Sentinels.FirstOrDefault(known => known.Name == user)?.Password is not { } password)
             return [];
-        return [("sentinelUsername", Output.Create(user)), ("sentinelPassword", password)];
+        return [("sentinelUsername", Output.Create(user)), ("sentinelPassword", password.Current)];
     }
 
     private static PodCredentials DeclareCredentials(
-        RedisSentinelScope scope, Output<string> memberLines, Output<string> sentinelLines, SentinelExternal external)
+        RedisSentinelScope scope, IReadOnlyList<AclUser> members, IReadOnlyList<AclUser> sentinels,
+        SentinelExternal external)
     {
         string[] services =
         [
@@ -72,8 +65,8 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             [
                 SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers,
             ],
-            UserLines = memberLines,
-            SentinelUserLines = sentinelLines,
+            Users = members,
+            SentinelUsers = sentinels,
             Tls = ServerTls.Create(scope, scope.Args.Tls, services, external.Hosts),
         });
     }

@@ -119,7 +119,7 @@ public abstract class RedisComponent : ComponentResource
 
         Output<string> ConnectionStringOf(ServiceBinding binding)
         {
-            var user = binding.User is ServerUsers.Default ? null : binding.User;
+            var user = binding.User is AclUser.Default ? null : binding.User;
             var endpoint = binding.HostIn(scope.Namespace).Apply(host => $"{host}:{binding.Port}{options}");
             return scope.Credentials.ConnectionString(auth with { User = user, Password = binding.Password }, endpoint);
         }

@@ -30,15 +30,28 @@ public abstract class RedisComponentArgs : ComponentArgs
     [OnChange(ChangeKind.Live)]
     public Input<string>? Password { get; set; }
 
-    internal override Input<string>? DeclaredPassword { get => Password; set => Password = value; }
+    internal override Input<string>? DeclaredPassword => Password;
 
     /// <summary>
     /// A second password that is accepted for the default user. Set it to the old password when you change
     /// <see cref="Password"/>, and remove it when all applications use the new password.
     /// </summary>
-    /// <value>None unless set: the old password is refused at the end of the update.</value>
+    /// <value>None unless set: the update withdraws the old password, and closes the connections.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? PreviousPassword { get; set; }
+
+    /// <summary>
+    /// ACL users. An entry with the name default sets the rules of the default user, and twemproxy has no other user.
+    /// Changes of users, passwords and rules restart nothing, unless a user gets or loses a Secret for its password.
+    /// </summary>
+    /// <value>At most 100; none unless set.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
+    public List<RedisUserArgs> Users { get; set; } = [];
+
+    /// <summary>Annotations of the binding Secrets, such as those for a tool that copies them elsewhere.</summary>
+    /// <value>None unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public InputMap<string> BindingAnnotations { get; set; } = new();
 
     /// <summary>
     /// Allows declared passwords with fewer than 16 characters, for clients that can't change. If the password of the

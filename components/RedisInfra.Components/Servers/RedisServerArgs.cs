@@ -59,17 +59,12 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
-    /// Whether the default user can log in. This user has all ACL permissions. If it is disabled, applications need one
-    /// of <see cref="Users"/>, and the connection string contains the first of them.
+    /// Whether the default user can log in. If it can't, applications need one of
+    /// <see cref="RedisComponentArgs.Users"/>, and the connection string contains the first of them.
     /// </summary>
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Live)]
     public bool DefaultUser { get; set; } = true;
-
-    /// <summary>ACL users. Changes of users, passwords and rules restart nothing.</summary>
-    /// <value>At most 100; none unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public List<RedisUserArgs> Users { get; set; } = [];
 
     /// <summary>
     /// Directives of redis.conf that are tested to keep all keys: see docs/reference/directives.md. Many change without

@@ -14,8 +14,6 @@ internal static class ServerRules
     public static void Check(RedisServerArgs args, string name, BackupTopology topology, Violations violations)
     {
         CheckPodsAndPasswords(args, name, violations);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
-        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
         DefaultUser(args, violations);
         TlsRules.Check(args.Tls, violations);
         Check(args, args.Image, topology, violations);
@@ -30,6 +28,7 @@ internal static class ServerRules
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.OfPrevious(args.Password, args.PreviousPassword);
+        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
     }
 
     public static void CheckFeatures(RedisComponentArgs args, string name, Violations violations)
@@ -65,14 +64,21 @@ internal static class ServerRules
     {
         if (args.DefaultUser)
             return;
-        if (args.Users.Count == 0)
+        var named = RedisUsers.Named(args.Users);
+        if (named.Count == 0)
             violations.AddMissing("Users", "`DefaultUser` is false, so no application could log in.", "Add a user.");
-
-        if (args.Password is not null)
+        if (named.Count < args.Users.Count)
         {
             violations.AddConflict(
-                "Password", "`DefaultUser` is false", "Only the default user has this password.",
-                "Remove `Password`, and set the passwords of `Users`.");
+                "Users[\"default\"]", "`DefaultUser` is false", "That user can't log in.", "Remove this entry.");
+        }
+
+        if (args.Password is not null || args.PasswordSecret is not null)
+        {
+            var argument = args.Password is null ? nameof(args.PasswordSecret) : nameof(args.Password);
+            violations.AddConflict(
+                argument, "`DefaultUser` is false", "Only the default user has this password.",
+                $"Remove `{argument}`, and set the passwords of `Users`.");
         }
     }
 

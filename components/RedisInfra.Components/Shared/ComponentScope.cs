@@ -90,6 +90,9 @@ internal abstract class ComponentScope(ComponentTarget target)
         set;
     }
 
+    /// <summary>The value of Password or of PasswordSecret; null if the password is generated.</summary>
+    public Input<string>? GivenPassword { get; set; }
+
     /// <summary>The node labels over which pods must be spread; null if the component has no preflight.</summary>
     public RequirableKeys? RequirableKeys { get; set; }
 
@@ -196,12 +199,12 @@ internal abstract class ComponentScope(ComponentTarget target)
     }
 
     /// <summary>
-    /// A Secret or ConfigMap with new content is deleted and created again under the same name. That fails if it has
+    /// A ConfigMap with new content is deleted and created again under the same name. That fails if it has
     /// inherited RetainOnDelete from a parent of the component, whose options the component can't see.
     /// </summary>
     private static ResourceTransformationResult? AllowReplacement(ResourceTransformationArgs child)
     {
-        if (child.Resource is not (Secret or ConfigMap))
+        if (child.Resource is not ConfigMap)
             return null;
         child.Options.RetainOnDelete = false;
         return new ResourceTransformationResult(child.Args, child.Options);

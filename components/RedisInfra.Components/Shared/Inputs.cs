@@ -81,7 +81,9 @@ internal static class Inputs
     public static async Task<bool> HasSourceAsync(Input<string> input) =>
         !(await OutputUtilities.GetDependenciesAsync(input.ToOutput()).ConfigureAwait(false)).IsEmpty;
 
-    /// <summary>A shallow copy of arguments.</summary>
+    /// <summary>
+    /// A shallow copy of arguments. A component reads some of them later, when the program may have changed its object.
+    /// </summary>
     public static T Copy<T>(T args) where T : ResourceArgs => (T)Clone(args);
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]

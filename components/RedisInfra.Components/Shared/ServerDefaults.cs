@@ -14,7 +14,6 @@ internal static class ServerDefaults
     /// <summary>The uid and gid of "redis" in the official Debian images.</summary>
     public const int UserId = 999;
 
-    public const int MinPasswordLength = 16;
     public const int MinMemoryMebibytes = 64;
 
     /// <summary>The time that a stopping master waits for lagging replicas (shutdown-timeout in redis.conf).</summary>

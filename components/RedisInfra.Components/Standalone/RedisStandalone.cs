@@ -23,7 +23,7 @@ public sealed class RedisStandalone : RedisComponent
     public RedisStandalone(string name, RedisStandaloneArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        args = ExistingPassword.Resolve(this, args);
+        args = Inputs.Copy(args);
         var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         this.Warn(RedisStandaloneValidation.Warn(name, args));
         var scope = new RedisStandaloneScope(args, target);
@@ -63,7 +63,7 @@ public sealed class RedisStandalone : RedisComponent
         {
             Pods = Labels.Text(scope.PodSelector),
             SystemUsers = [SystemUser.Admin, .. scope.OptionalUsers],
-            UserLines = users.Lines,
+            Users = users.Users,
             Tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Name, $"*.{scope.NodesName}"]),
         });
 

@@ -76,11 +76,11 @@ public abstract record DataStorage
 
         /// <summary>The mount options.</summary>
         /// <value>
-        /// <c>hard</c> unless set. <c>soft</c> is refused because it loses writes when the server is slow, and
-        /// <c>ro</c> because Redis must write.
+        /// <c>hard</c>, <c>noexec</c>, <c>nosuid</c> and <c>nodev</c> unless set. <c>soft</c> is refused because it
+        /// loses writes when the server is slow, and <c>ro</c> because Redis must write.
         /// </value>
         [OnChange(ChangeKind.Live)]
-        public InputList<string> MountOptions { get; init; } = new() { "hard" };
+        public InputList<string> MountOptions { get; init; } = new() { "hard", "noexec", "nosuid", "nodev" };
     }
 
     /// <summary>A folder on the node that is deleted with the pod. The data then survives only on replicas.</summary>

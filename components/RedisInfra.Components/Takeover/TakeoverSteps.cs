@@ -75,13 +75,12 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
 
     private DataImport.Args ImportArgs(RedisTakeoverArgs source)
     {
-        var component = scope.Args;
         var spec = Output.Tuple(Request(source), Routes()).Apply(parts => new TakeoverSpec(parts.Item1, parts.Item2));
         var args = DataImport.Args.Create(TakeoverSpec.Kind, spec);
         args.Kubernetes = scope.Kubernetes;
-        args.Password = AsSecret(source.Password ?? component.Password);
+        args.Password = AsSecret(source.Password ?? scope.GivenPassword);
         args.SentinelPassword = AsSecret(source.SentinelPassword);
-        args.OwnPasswords = AsSecretList(component.Password, component.PreviousPassword);
+        args.OwnPasswords = AsSecretList(scope.GivenPassword, scope.Args.PreviousPassword);
         args.OwnSentinelPasswords = AsSecretList(destination.SentinelPassword);
         return args;
     }
@@ -133,9 +132,7 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
         var target = Output.Tuple(config, scope.Args.Image.ToOutput())
             .Apply(values => Target(config: values.Item1, image: values.Item2));
         var admission = new NetworkPolicies(scope).DescribeClients(destination.WriteServiceTypes);
-        var permissions = scope.Args is RedisServerArgs args
-            ? ServerUsers.DescribePermissions(args)
-            : Output.Create(new Dictionary<string, CommandRules>());
+        var permissions = ServerUsers.DescribePermissions(scope.Args);
         return Output.Tuple(target, admission, permissions)
             .Apply(values => values.Item1 with { Admission = values.Item2, Permissions = values.Item3 });
     }
@@ -146,7 +143,6 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
         var version = ImageVersions.VersionOf(image);
         var isValkey = args.Engine == RedisEngine.Valkey;
         var firstWithFieldExpiry = isValkey ? s_firstValkeyWithFieldExpiry : s_firstRedisWithFieldExpiry;
-        var users = args is RedisServerArgs serverArgs ? serverArgs.Users : [];
         return new TakeoverTarget
         {
             Name = scope.Subject,
@@ -161,7 +157,7 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
             HasOwnCa = args.Tls is { SecretName: null, Issuer: null },
             MasterName = destination.MasterName,
-            Users = [.. users.Select(user => user.Name)],
+            Users = [.. args.Users.Select(user => user.Name)],
             SentinelUsers = [.. destination.SentinelUsers.Select(user => user.Name)],
             HasDefaultUser = args is not RedisServerArgs { DefaultUser: false },
         };

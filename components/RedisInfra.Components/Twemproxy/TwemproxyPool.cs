@@ -27,15 +27,15 @@ public sealed class TwemproxyPool : RedisComponent
     public TwemproxyPool(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        args = ExistingPassword.Resolve(this, args);
+        args = Inputs.Copy(args);
         var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
         this.Warn(TwemproxyValidation.Warn(name, args));
         var scope = new TwemproxyScope(args, target);
 
         TwemproxyPreflight.Declare(scope, options);
-        var auth = RedisAuth.Create(
-            scope, args.Password, scope.LabelsOf("auth"));
-        scope.Credentials = TwemproxyUsers.Declare(scope, auth);
+        var password = UserPassword.OfDefaultUser(scope);
+        var auth = RedisAuth.Create(scope, password, scope.LabelsOf(RedisAuth.Role));
+        scope.Credentials = TwemproxyUsers.Declare(scope, password);
         var account = PodBuilder.Account(scope);
         var shardNames = ProxyServices.Shards(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);

@@ -6,12 +6,11 @@ namespace RedisInfra.Components;
 internal static class TwemproxyUsers
 {
     /// <param name="scope">The component's scope.</param>
-    /// <param name="auth">
+    /// <param name="password">
     /// The password that clients send to a proxy, which sends it to the shards: nutcracker knows no other user.
     /// </param>
-    public static PodCredentials Declare(TwemproxyScope scope, RedisAuth auth)
+    public static PodCredentials Declare(TwemproxyScope scope, UserPassword password)
     {
-        var previousPassword = scope.Args.PreviousPassword;
         var hasSentinels = scope.Rings.Any(ring => ring.HasReplicas);
         SystemUser[] replicationUsers = hasSentinels ? [SystemUser.Replica, SystemUser.Sentinel] : [];
         return PodCredentials.Declare(scope, new CredentialsContent
@@ -19,11 +18,9 @@ internal static class TwemproxyUsers
             Pods = Labels.Text(scope.Instances, Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
             SystemUsers =
                 [SystemUser.Admin, SystemUser.Provider, SystemUser.Proxy, .. replicationUsers, .. scope.OptionalUsers],
-            UserLines = ServerUsers.LinesOf(auth.Password, previousPassword, declared: null),
-            SentinelUserLines = hasSentinels
-                ? ServerUsers.LinesOf(auth.Password, previousPassword, declared: null, ofSentinels: true)
-                : null,
-            Proxies = ForProxies(scope, auth),
+            Users = [AclUser.AtServers(scope.Args, AclUser.Default, password)],
+            SentinelUsers = hasSentinels ? [AclUser.AtSentinels(declared: [], AclUser.Default, password)] : null,
+            Proxies = ForProxies(scope, password),
         });
     }
 
@@ -31,10 +28,10 @@ internal static class TwemproxyUsers
     public static PodCredentials ForRing(TwemproxyScope scope, RingLayout ring) =>
         scope.Credentials with { SettingsKey = LiveSettings.KeyOf(ring.Args) };
 
-    private static ProxyCredentials ForProxies(TwemproxyScope scope, RedisAuth auth)
+    private static ProxyCredentials ForProxies(TwemproxyScope scope, UserPassword password)
     {
         var args = scope.Args;
-        var passwords = Output.Tuple(auth.Password, Inputs.Text(args.PreviousPassword)).Apply(values =>
+        var passwords = Output.Tuple(password.Current, Inputs.Text(args.PreviousPassword)).Apply(values =>
         {
             var (current, previous) = values;
             return previous.Length == 0 ? current : $"{current}\n{previous}";

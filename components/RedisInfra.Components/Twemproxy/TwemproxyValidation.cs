@@ -21,6 +21,13 @@ internal static class TwemproxyValidation
         CheckPorts(args, violations);
         CheckProxy(args.Proxy, violations);
         ServerRules.CheckPodsAndPasswords(args, name, violations);
+        foreach (var user in RedisUsers.Named(args.Users))
+        {
+            violations.Add(
+                ArgumentErrors.InvalidValue, $"Users[\"{user.Name}\"]", "twemproxy only knows the user default.",
+                remedy: "Remove this user. An application that needs its own password needs its own deployment.");
+        }
+
         TlsRules.Check(args.Tls, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)

@@ -24,13 +24,13 @@ public sealed class ZookeeperEnsemble : ComponentResource
     public ZookeeperEnsemble(string name, ZookeeperEnsembleArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, TransformGuard.AddTo(options))
     {
-        args = ExistingPassword.Resolve(this, args);
+        args = Inputs.Copy(args);
         var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
         this.Warn(ZookeeperValidation.Warn(name, args));
         var scope = new ZookeeperScope(args, target);
 
         ZookeeperPreflight.Declare(scope, options);
-        var auth = RedisAuth.Create(scope, args.Password, scope.LabelsOf("auth"));
+        var auth = RedisAuth.Create(scope, UserPassword.OfDefaultUser(scope), scope.LabelsOf(RedisAuth.Role));
         var drain = ZookeeperActions.DeclareDrain(scope, auth);
         scope.AgentSecret = AgentFiles.Declare(scope);
         var tls = ZookeeperTls.Create(scope);

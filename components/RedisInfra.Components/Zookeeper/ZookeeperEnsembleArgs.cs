@@ -63,7 +63,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     [OnChange(ChangeKind.Restart)]
     public Input<string>? Password { get; set; }
 
-    internal override Input<string>? DeclaredPassword { get => Password; set => Password = value; }
+    internal override Input<string>? DeclaredPassword => Password;
 
     /// <summary>
     /// Encryption with TLS, for clients at port 2182, and among the servers. Changes restart the pods one after

@@ -1,5 +1,4 @@
-using Pulumi.Kubernetes.Core.V1;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi;
 
 namespace RedisInfra.Components;
 
@@ -43,20 +42,13 @@ internal static class ZookeeperTls
         var tls = ServerTls.Create(scope, scope.Args.Tls, [scope.Name, $"*.{scope.NodesName}"]);
         if (tls?.OwnCertificate is not { } generated)
             return tls;
-        var secret = new Secret(
-            scope.ChildName("tls"),
-            new SecretArgs
-            {
-                Metadata = scope.Meta($"{scope.Name}-tls", scope.LabelsOf("tls")),
-                Type = "Opaque",
-                StringData =
-                {
-                    [ServerTls.Certificate] = generated.Certificate,
-                    [ServerTls.Key] = generated.PrivateKey,
-                    [ServerTls.CaFile] = generated.CaCertificate,
-                },
-            },
-            scope.Child());
+        var files = new InputMap<string>
+        {
+            [ServerTls.Certificate] = generated.Certificate,
+            [ServerTls.Key] = generated.PrivateKey,
+            [ServerTls.CaFile] = generated.CaCertificate,
+        };
+        var secret = PodFiles.DeclareMutable(scope, "tls", new($"{scope.Name}-tls", scope.LabelsOf("tls")), files);
         return tls with { Secret = secret.Urn.Apply(_ => $"{scope.Name}-tls") };
     }
 }

@@ -17,7 +17,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
     {
         var config = ZookeeperConfig.Create(scope);
         // ZooKeeper only reads the password when it starts. A generated password never changes.
-        var passwordRevision = scope.Args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password);
+        var passwordRevision = scope.GivenPassword is { } given ? RedisAuth.RevisionOf(scope, "auth", given) : null;
         var set = Describe(scope, config, passwordRevision, tls);
         var account = PodBuilder.Account(scope);
         var exports = scope.Volumes.SelectMany(

@@ -108,7 +108,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
 
         if (Files.State.Process is not null)
             Pod.Log.Write(EventNames.ServerEnd, "the Sentinel's process has ended, and starts again");
-        var configuration = Files.Configure(new(Files.State.Password) { Certificates = Files.State.Certificates });
+        var configuration = Files.Configure(Files.State.ForNextProcess());
         var path = Pod.PathOf(PodLayout.SentinelConfig);
         var previousConfig = Pod.Files.Read(path) ?? "";
         Files.WriteTlsFiles(configuration);

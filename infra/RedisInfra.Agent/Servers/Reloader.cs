@@ -3,6 +3,7 @@ using RedisInfra.Agent.Memory.Planning;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -57,6 +58,7 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
 
         foreach (var command in wanted.UserCommands(current))
             await server.SendAsync(command);
+        await DisconnectUsersAsync(wanted);
         await server.SetAsync(settings);
         if (info.Text("valkey_version") != "")
             await SwitchOffCopyAvoidanceAsync();
@@ -64,7 +66,11 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         await server.SetAsync(ports);
         if (ports.TryGetValue(Announcement.BusDirective, out var busPort))
             await new ClusterLinks(files, server).RelinkAsync(busPort);
-        FinishReload(wanted, await server.ReadSetupAsync(), manualChanges);
+
+        var reloaded = await server.ReadSetupAsync();
+        if (current.Drift(reloaded).Any(change => change.IsUser))
+            files.Save(files.State with { UsersChangedAt = files.Pod.Time.GetUtcNow() });
+        FinishReload(wanted, reloaded, manualChanges);
     }
 
     public async Task<AgentReply> FindDriftAsync()
@@ -127,13 +133,25 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         }
     }
 
+    private async Task DisconnectUsersAsync(ServerConfiguration wanted)
+    {
+        if (files.State.UsersToDisconnect is not { } users)
+            return;
+
+        // A user that was deleted since has no connections, and Redis would refuse its name.
+        foreach (var user in users.Intersect(wanted.RulesByUser.Keys))
+            await server.SendAsync("CLIENT", "KILL", "USER", user);
+        files.Save(files.State with { UsersToDisconnect = null });
+        files.Pod.Log.Write("disconnect", $"a password of {Amounts.List(users)} was withdrawn");
+    }
+
     private async Task SwitchOffCopyAvoidanceAsync()
     {
         var supported = await server.GetSettingsAsync([.. CopyAvoidance.SettingNames]);
         await server.SetAsync(CopyAvoidance.SwitchOff(supported.Keys, files.Config));
     }
 
-    /// <summary>Saves which settings are about to change, so that an interrupted reload is repeated.</summary>
+    /// <summary>Saves what is about to change, so that an interrupted reload is repeated.</summary>
     /// <returns>The settings that were changed by hand, with the values that they should have.</returns>
     private Dictionary<string, string> BeginReload(
         ServerConfiguration wanted, ServerSetup current, IEnumerable<string> changing)
@@ -148,9 +166,11 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
             given[name] = null;
         }
 
+        var toDisconnect = wanted.UsersThatLoseAPassword(current).Union(files.State.UsersToDisconnect ?? []).ToList();
         files.Save(wanted.State with
         {
             AppliedAccessVersion = null,
+            UsersToDisconnect = toDisconnect.Count > 0 ? toDisconnect : null,
             LastSentSettings = given,
             DriftBaseline = new(current.Users, manualChanges),
         });

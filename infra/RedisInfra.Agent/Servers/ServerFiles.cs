@@ -3,8 +3,10 @@ using RedisInfra.Agent.Cluster;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Security.Planning;
 using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Security;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -62,9 +64,13 @@ internal sealed class ServerFiles
         get
         {
             var folder = Pod.Access;
-            if (_access is { } known && known.Version == folder.Version)
+            var passwords = AccessFolder.TryOpen(Pod.Files, Pod.PathOf(PodLayout.PasswordsFolder));
+            var version = folder.Version + passwords?.Version;
+            if (_access is { } known && known.Version == version)
                 return known;
-            return _access = ReadAccess(folder);
+
+            _access = ReadAccess(folder) with { Version = version, Passwords = ReadPasswords(folder, passwords) };
+            return _access;
         }
     }
 
@@ -108,7 +114,9 @@ internal sealed class ServerFiles
         var access = Access;
         var certificates = CertificateRotation.Next(state.Certificates, access.Certificates, Pod.Time.GetUtcNow());
         var share = MemoryShare.Choose(Config, access.Settings, state.MemoryShare);
-        return new(Config, access, state with { Certificates = certificates, MemoryShare = share })
+        var added = AddedPasswords.Next(state.AddedPasswords, access.Passwords);
+        var next = state with { Certificates = certificates, MemoryShare = share, AddedPasswords = added };
+        return new(Config, access, next)
         {
             Root = Pod.Root,
             Kind = Kind,
@@ -131,6 +139,20 @@ internal sealed class ServerFiles
     {
         foreach (var file in configuration.TlsFiles)
             Pod.Files.Write(file.Path, file.Content);
+    }
+
+    /// <param name="passwords">Null in a pod that mounts no passwords, or hasn't been restarted for them yet.</param>
+    private List<MountedPassword> ReadPasswords(AccessFolder access, AccessFolder? passwords)
+    {
+        var sources = Document.Read<PasswordSources>(access.Find(PasswordSources.File)).Value?.Users ?? [];
+        return
+        [
+            .. from source in sources
+               where source.IsAtSentinels == (Kind == ServerKind.Sentinel)
+               let value = passwords?.Find(source.Path)
+               let isValid = value is not null && PasswordText.FindFault(value, source.AllowsShort) is null
+               select new MountedPassword(source, isValid ? PasswordText.ToAclWord(value) : null),
+        ];
     }
 
     private MountedAccess ReadAccess(AccessFolder folder)

@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Pods.Planning;
+using RedisInfra.Agent.Security.Planning;
 using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
@@ -105,13 +106,19 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
     /// <summary>Reads over the agent's own connection, which also works when the server refuses new clients.</summary>
     private async Task<HealthReport> ReadAsync(CancellationToken cancellationToken)
     {
-        if (files.Kind == ServerKind.Sentinel)
-            return new();
-
         // Only the wait is cancelled. Cancelling the commands would close the connection that the supervisor uses.
         var replies = await Requests.TryAsync<RespValue[]>(async () =>
-            await server.SendManyAsync([RespCommand.Create("INFO")]).WaitAsync(cancellationToken));
-        return replies is [{ IsError: false } info] ? new() { Info = info.Text } : new();
+            await server.SendManyAsync([RespCommand.Create("INFO"), AclLog.Command]).WaitAsync(cancellationToken));
+        if (replies is not [{ IsError: false } info, var log])
+            return new();
+
+        var sinceChange = _pod.Time.GetUtcNow() - files.State.UsersChangedAt;
+        return new()
+        {
+            Info = files.Kind == ServerKind.Sentinel ? "" : info.Text,
+            DeniedCommands = log.IsError ? null : AclLog.FindDenied(log, sinceChange),
+            ValidPasswords = files.Configure(files.State).CountValidPasswords(),
+        };
     }
 
     /// <summary>Uses the server as a new client would, and adds the errors to what is being read meanwhile.</summary>

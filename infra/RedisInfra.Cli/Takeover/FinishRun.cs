@@ -42,7 +42,7 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
 
     public async Task ExecuteAsync(FinishWork work, Action<string> report, CancellationToken cancellationToken)
     {
-        // The password comes first: no update works while passwordSecret names a Secret that is gone.
+        // The password comes first: without its Secret, the stack file alone no longer says what it is.
         var editor = new StackFileEditor(stack, deployment.ResourceName);
         if (work.Usage.Password is { } password)
             await editor.SetPasswordAsync(password, cancellationToken);

@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Previews;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Shared;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Releases;
 
@@ -22,8 +24,10 @@ internal sealed record StackUsage(StackEntry? Entry, IReadOnlyList<ObjectName> N
         var entry = StackEntry.Find(stack, name);
         var state = StateResource.AllIn(await stack.ReadAsync(mayCreate: false, [], cancellationToken));
         // The state has the Secret of passwordSecret until the next update, so the stack file decides about it.
-        var resources = state.Where(resource => entry is null || resource.Name != $"{name}-password");
-        var inState = ObjectsIn(resources, takeover.Request.Namespace);
+        var resources = state.Where(resource => entry is null || resource.Name != $"{name}-auth-password")
+            .ToList();
+        var @namespace = takeover.Request.Namespace;
+        var inState = ObjectsIn(resources, @namespace).Concat(PasswordSecretsIn(resources, @namespace));
         var oldSecrets = record.Workloads.SelectMany(workload => workload.Secrets).ToList();
         // A program can read a Secret in ways that the state doesn't show.
         if (entry is null)
@@ -65,6 +69,12 @@ internal sealed record StackUsage(StackEntry? Entry, IReadOnlyList<ObjectName> N
         let metadata = resource.Outputs["metadata"] as JsonObject
         where $"{metadata?["namespace"]}" == @namespace
         select new ObjectName(resource.Type.Split(':')[^1], $"{metadata?["name"]}");
+
+    private static IEnumerable<ObjectName> PasswordSecretsIn(IEnumerable<StateResource> resources, string @namespace) =>
+        from resource in resources
+        where resource.Type == $"{PlannedStep.OwnTypePrefix}ExistingPassword"
+        where PlannedStep.Text(resource.Inputs, "kubernetes", "namespace") == @namespace
+        select Secret($"{PlannedStep.Text(resource.Inputs, SpecJson.InputName, "secret")}");
 
     private static ObjectName Secret(string name) => new(Kinds.Secret, name);
 }

@@ -41,4 +41,27 @@ public static class SecurityErrors
         Remedy: "To replace the CA, set tls.nextRevision to a new string, run up, and restart the applications. Then "
             + "set tls.revision to that string, and run up again.",
         Severity.Warning);
+
+    public static readonly DiagnosticDescriptor PasswordRotated = new(
+        "RI4647",
+        Text: "The value of a `passwordSecret` has changed since the last update.",
+        Cause: "",
+        Remedy: "Run redisinfra up, which gives the new password to the deployment and its binding Secrets.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor SeveralPasswords = new(
+        "RI4648",
+        Text: "A user with a `passwordSecret` still accepts earlier passwords.",
+        Cause: "",
+        Remedy: "When all applications use the new password, set `passwordSecret.revision` to a new string, remove "
+            + "any `previousPassword`, and run up.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor CommandDenied = new(
+        "RI4649",
+        Text: "An application has sent a command that the ACL rules of its user don't allow.",
+        Cause: "",
+        Remedy: "If the application needs the command, and you trust it, add the command to the user's rules: see "
+            + "docs/how-to/secure.md#users.",
+        Severity.Warning);
 }

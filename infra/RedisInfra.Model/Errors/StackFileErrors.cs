@@ -42,13 +42,13 @@ public static class StackFileErrors
         Cause: "Without this key, `up` would delete everything.",
         Remedy: "Declare a deployment, or write {} for none.");
 
-    public static readonly DiagnosticDescriptor PasswordSecretMissing = new(
+    public static readonly DiagnosticDescriptor PasswordSecretUnusable = new(
         "RI1141",
-        Text: "The Secret that `passwordSecret` names doesn't exist, or doesn't have the declared key.",
+        Text: "The Secret that `passwordSecret` names doesn't exist, lacks the declared key, or has an invalid value.",
         Cause: "",
-        Remedy: "Create the Secret, or correct its name or key. A deployment that already runs still has the "
-            + "password in the Secret NAME-auth: set that password as `password`, and only then remove "
-            + "`passwordSecret`.");
+        Remedy: "Create the Secret, or correct its name or key. If the same program creates it, pass the output with "
+            + "its name. To do without the Secret, first set `password` to the password in the binding Secret: a user "
+            + "with neither setting gets a new password.");
 
     public static readonly DiagnosticDescriptor InputNotPlain = new(
         "RI1150",

@@ -109,6 +109,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
             .. FlushNotes.Find(declaration, workingPods),
+            .. LoginRules.Check(observation, workingPods),
             .. ServerRules.FindDisconnectedProxies(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),

@@ -1,13 +1,11 @@
 using RedisInfra.Contract.Pods;
+using static RedisInfra.Contract.Security.PasswordText;
 
 namespace RedisInfra.Model.Security;
 
 /// <summary>Lines of redis.conf for ACL users: "user NAME reset on #DIGEST RULES", or "user NAME reset off".</summary>
 public static class AclLines
 {
-    /// <summary>The word instead of the digests, for a user that needs no password.</summary>
-    public const string NoPassword = "nopass";
-
     /// <summary>
     /// Merges old and new ACL lines for a transition: each user gets the new rules, and both the old and the new
     /// passwords. A user who is disabled or removed keeps the old line.
@@ -22,21 +20,26 @@ public static class AclLines
     }
 
     /// <summary>
-    /// The users of applications whose current password, which is the first in the old line, isn't accepted any more.
+    /// The users of applications that lose a password, each with whether that is its current password, which is the
+    /// first in the old line.
     /// </summary>
-    public static IEnumerable<string> LockedOut(string old, string desired)
+    public static IEnumerable<(string User, bool IsCurrent)> LockedOut(string old, string desired)
     {
         var after = Read(desired);
         foreach (var (name, line) in Read(old))
         {
-            if (name.StartsWith(PodLayout.SystemUserPrefix, StringComparison.Ordinal))
-                continue;
             var accepted = after.GetValueOrDefault(name, []);
-            var current = line.FirstOrDefault(IsPassword);
-            if (current is not null && !accepted.Contains(current) && !accepted.Contains(NoPassword))
-                yield return name;
+            if (name.StartsWith(PodLayout.SystemUserPrefix, StringComparison.Ordinal) || accepted.Contains(NoPassword))
+                continue;
+            var passwords = Array.FindAll(line, IsAclWord);
+            if (passwords.Except(accepted).Any())
+                yield return (name, IsCurrent: !accepted.Contains(passwords[0]));
         }
     }
+
+    /// <summary>Whether this is the password of a user that applications get.</summary>
+    public static bool IsCurrentPassword(string lines, string user, string password) =>
+        Read(lines).GetValueOrDefault(user, []).FirstOrDefault(IsAclWord) == ToAclWord(password);
 
     /// <summary>The lines whose rules are new, without passwords.</summary>
     public static string NewRules(string old, string desired)
@@ -63,13 +66,11 @@ public static class AclLines
     {
         _ when desired.Contains(NoPassword) => desired,
         ["user", _, "reset", "on", .. var rest] when !old.Contains(NoPassword) =>
-            [.. desired[..^rest.Length], .. old.Where(IsPassword).Except(desired), .. rest],
+            [.. desired[..^rest.Length], .. old.Where(IsAclWord).Except(desired), .. rest],
         _ => old,
     };
 
-    private static IEnumerable<string> WithoutPasswords(string[] line) => line.Where(word => !IsPassword(word));
-
-    private static bool IsPassword(string word) => word.StartsWith('#') || word == NoPassword;
+    private static IEnumerable<string> WithoutPasswords(string[] line) => line.Where(word => !IsAclWord(word));
 
     private static string Text(IEnumerable<IEnumerable<string>> lines) =>
         string.Concat(lines.Select(line => string.Join(' ', line) + "\n"));

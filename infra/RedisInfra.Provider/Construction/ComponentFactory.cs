@@ -28,7 +28,7 @@ internal static class ComponentFactory
         request.Options.DependsOn.Add(await inputs.SourcesOfPlainValuesAsync());
         var declared = component.Declare(request.Name, args, request.Options);
 
-        // A password from a Secret can only be refused after the component has read it.
+        // Inputs that are outputs are only refused after the constructor has returned.
         var response = RespondAsync(component, declared);
         if (await Task.WhenAny(response, Refusal.First) != response)
             throw await Refusal.First;

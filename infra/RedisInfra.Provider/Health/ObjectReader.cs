@@ -2,8 +2,11 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Security;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Placement;
@@ -64,6 +67,9 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
             GetAllAsync(Kinds.Secret, secrets.Union(restores)), GetAllAsync(Kinds.Node, nodes),
             GetAllAsync(Kinds.Volume, volumes));
 
+        var sources = PasswordSourcesIn(secrets).ToList();
+        await GetAllAsync(Kinds.Secret, sources.Select(entry => entry.Source.Secret).Distinct());
+
         observation = observation with { Gaps = SortedGaps() };
         var services = declaration.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
         return observation with
@@ -77,6 +83,13 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                     .Where(endpoint => services.Contains(endpoint.Service)),
             ],
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
+            Passwords =
+            [
+                .. from entry in sources
+                   where observation.Knows(Kinds.Secret, entry.Source.Secret)
+                   let secret = _found.GetValueOrDefault((Kinds.Secret, entry.Source.Secret))
+                   select ObservedPassword.From(entry.Source, secret.SecretText(entry.Source.Key), entry.AclLines),
+            ],
             Backups = [.. Backups(declaration)],
             UnfinishedRestores = [.. UnfinishedRestores(restores)],
             BackupKeys = [.. declaration.OfKind(Kinds.CronJob).Select(KeyOf).OfType<ObservedBackupKey>().Distinct()],
@@ -161,6 +174,14 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
                 yield return (name, summary);
         }
     }
+
+    /// <summary>Each user with a passwordSecret in the access Secret, with the ACL lines of its servers.</summary>
+    private IEnumerable<(PasswordSource Source, string AclLines)> PasswordSourcesIn(IEnumerable<string> secrets) =>
+        from name in secrets
+        let access = _found.GetValueOrDefault((Kinds.Secret, name))
+        from source in Document.Read<PasswordSources>(access.SecretText(PasswordSources.File)).Value?.Users ?? []
+        let file = source.IsAtSentinels ? PodCredentials.SentinelUsers : PodCredentials.Users
+        select (source, access.SecretText(file) ?? "");
 
     public string WhyMissing(string kind, string name) =>
         _gaps.FirstOrDefault(gap => gap.Kind == kind && gap.Name == name)?.Reason ?? "it is missing or incomplete";

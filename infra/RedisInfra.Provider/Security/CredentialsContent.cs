@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Security;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Security;
 
@@ -71,7 +72,8 @@ internal sealed record CredentialsContent(
     /// <summary>A pod can keep its old certificate, because the other pods only check the certificate's CA.</summary>
     private static bool IsForPeers(string file)
     {
-        var isForClients = file == "external" || file.StartsWith("proxy-", StringComparison.Ordinal);
+        var isForClients = file is "external" or PasswordSources.File
+            || file.StartsWith("proxy-", StringComparison.Ordinal);
         return !isForClients && !IsSettings(file) && file is not ("tls.crt" or "tls.key");
     }
 

@@ -72,29 +72,16 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         var closesConnections = old.Content.ClosesConnections(change.Inputs.Content);
         var effect = closesConnections ? "clients of twemproxy are disconnected once" : "nothing restarts";
         await log.InfoAsync(change.Urn, $"{Progress}: {effect}");
-        await WarnOfRevokedLoginsAsync(change.Urn, change.Inputs.Bag, old.Bag);
+        await WarnOfLockoutsAsync(change.Urn, change.Inputs.Bag, old.Bag);
     }
 
-    /// <summary>A new CA makes the files unknown, but not the users.</summary>
     protected override Task PreviewUnknownUpdateAsync(Urn urn, PropertyBag bag, PropertyBag oldBag) =>
-        WarnOfRevokedLoginsAsync(urn, bag, oldBag);
+        WarnOfLockoutsAsync(urn, bag, oldBag);
 
-    private async Task WarnOfRevokedLoginsAsync(Urn urn, PropertyBag bag, PropertyBag oldBag)
+    private async Task WarnOfLockoutsAsync(Urn urn, PropertyBag bag, PropertyBag oldBag)
     {
-        var before = UserFilesIn(oldBag);
-        var users = UserFilesIn(bag)
-            .SelectMany(file => AclLines.LockedOut(before.GetValueOrDefault(file.Key, ""), file.Value))
-            .Distinct()
-            .ToList();
-        if (users.Count == 0)
-            return;
-        await log.WarnAsync(
-            urn, EffectKind.Lockout,
-            $"applications that log in as {Amounts.List(users)} are locked out until they restart with new "
-            + "credentials; to avoid that, keep the old password in previousPassword");
-
-        static Dictionary<string, string> UserFilesIn(PropertyBag inputs) =>
-            inputs.ReadKnown<Dictionary<string, string>>(nameof(Components.Credentials.Args.Users)) ?? [];
+        foreach (var effect in Lockouts.Between(oldBag, bag))
+            await log.WarnAsync(urn, EffectKind.Lockout, effect);
     }
 
     protected override Task RunAsync(

@@ -202,10 +202,10 @@ public class DrillJourney(Journey.State state) : Journey(state)
     /// <summary>A new client for each of a deployment's servers.</summary>
     private async Task<ProxyClient[]> ConnectAsync(string name)
     {
-        var password = await Project.SecretAsync($"{name}-auth", "password");
+        var (user, password) = await Project.AdminLoginAsync(name);
         var tls = TlsSettings.FromSecret(new Dictionary<string, string> { ["ca.crt"] = s_ca.Certificate });
         var pods = await Project.PodsAsync(CliProject.MemberLabels(name));
-        return [.. pods.Select(pod => new ProxyClient(pod.Address, 6380, password) { Tls = (tls, name) })];
+        return [.. pods.Select(pod => new ProxyClient(pod.Address, 6380, password, user) { Tls = (tls, name) })];
     }
 
     /// <summary>Does the work of the company's CA, whose certificates have been valid since yesterday.</summary>

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -137,6 +139,10 @@ internal sealed partial class CliProject
         Assert.True(found is not null, $"there is no Secret {secret}");
         return found.SecretText(key) ?? "";
     }
+
+    /// <summary>The login for commands that applications may not send.</summary>
+    public async Task<Login> AdminLoginAsync(string deployment) =>
+        new(PodLayout.AdminUser, await SecretAsync($"{deployment}-access", PodLayout.Credential));
 
     /// <summary>A client of a deployment's Service.</summary>
     public async Task<ProxyClient> ConnectAsync(string deployment, int port) =>

@@ -14,6 +14,7 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
     public const int RedisPort = 6379;
     private static readonly TimeSpan s_answerWithin = TimeSpan.FromSeconds(30);
     private string? _password;
+    private Login? _admin;
     private Task<Dictionary<string, string>>? _ips;
 
     /// <summary>The pods of the cluster that <see cref="CliProject.Write"/> declares.</summary>
@@ -50,9 +51,12 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
 
     public async Task<string> PasswordAsync() => _password ??= await project.SecretAsync($"{name}-auth", "password");
 
-    public async Task<RespConnection> ConnectAsync(string address, int port = RedisPort)
+    /// <summary>Connects as an application.</summary>
+    public async Task<RespConnection> ConnectAsync(string address) =>
+        await ConnectAsync(address, new Login(null, await PasswordAsync()));
+
+    private async Task<RespConnection> ConnectAsync(string address, Login login)
     {
-        var password = await PasswordAsync();
         // With TLS, redirections have the names of pods, which only pods can resolve.
         if (!IPAddress.TryParse(address, out _))
         {
@@ -62,14 +66,15 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
 
         return await RespConnection.ConnectAsync(new RespConnectionOptions
         {
-            Name = $"{address}:{port}",
+            Name = $"{address}:{RedisPort}",
             Connect = async token =>
             {
                 var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-                await socket.ConnectAsync(address, port, token);
+                await socket.ConnectAsync(address, RedisPort, token);
                 return new NetworkStream(socket, ownsSocket: true);
             },
-            Password = password,
+            User = login.User,
+            Password = login.Password,
             ConnectTimeout = TimeSpan.FromSeconds(1),
             CommandTimeout = TimeSpan.FromSeconds(2),
         });
@@ -124,7 +129,8 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
 
     private async Task<RespValue> AskOnceAsync(string address, params string[] command)
     {
-        await using var connection = await ConnectAsync(address);
+        _admin ??= await project.AdminLoginAsync(name);
+        await using var connection = await ConnectAsync(address, _admin);
         return await connection.ExecuteAsync(RespCommand.Create(command));
     }
 

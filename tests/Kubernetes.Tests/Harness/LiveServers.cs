@@ -14,7 +14,7 @@ internal sealed class LiveServers(CliProject project, string deployment)
     private const int ZookeeperPort = 2181;
     private const string RedisComponent = "node";
     private const string ZookeeperComponent = "server";
-    private string? _password;
+    private Login? _admin;
 
     /// <summary>Their pods, also terminating ones. Sentinels and proxies are left out.</summary>
     public async Task<IReadOnlyList<NodePod>> PodsAsync() =>
@@ -72,10 +72,11 @@ internal sealed class LiveServers(CliProject project, string deployment)
         if (pod.Address == "")
             return $"{pod.Name} has no address";
 
-        _password ??= await project.SecretAsync($"{deployment}-auth", "password");
+        _admin ??= await project.AdminLoginAsync(deployment);
+        var options = NodeNetwork.OptionsFor(pod.Node, pod.Address, RedisPort, _admin.Password);
         try
         {
-            await using var server = await NodeNetwork.ConnectToRedisAsync(pod.Node, pod.Address, RedisPort, _password);
+            await using var server = await RespConnection.ConnectAsync(options with { User = _admin.User });
             return (await server.ExecuteAsync(RespCommand.Create(command))).Text;
         }
         catch (Exception exception) when (NodeNetwork.IsOutage(exception))

@@ -100,26 +100,29 @@ internal sealed class ProxyClient(string address, int port, string password, str
         if (_connection is not { IsOpen: true })
         {
             await CloseAsync();
-            _connection = await RespConnection.ConnectAsync(new RespConnectionOptions
-            {
-                Name = $"{address}:{port}",
-                Connect = async token =>
-                {
-                    var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-                    await socket.ConnectAsync(address, port, token);
-                    return new NetworkStream(socket, ownsSocket: true);
-                },
-                Tls = Tls?.Settings,
-                Host = Tls?.Host ?? "",
-                User = user,
-                Password = password,
-                ConnectTimeout = TimeSpan.FromSeconds(2),
-                CommandTimeout = Timeout,
-            });
+            _connection = await OpenAsync();
         }
 
         return await _connection.ExecuteManyAsync(commands);
     }
+
+    /// <summary>Opens a connection that isn't made again when it breaks.</summary>
+    public Task<RespConnection> OpenAsync() => RespConnection.ConnectAsync(new RespConnectionOptions
+    {
+        Name = $"{address}:{port}",
+        Connect = async token =>
+        {
+            var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            await socket.ConnectAsync(address, port, token);
+            return new NetworkStream(socket, ownsSocket: true);
+        },
+        Tls = Tls?.Settings,
+        Host = Tls?.Host ?? "",
+        User = user,
+        Password = password,
+        ConnectTimeout = TimeSpan.FromSeconds(2),
+        CommandTimeout = Timeout,
+    });
 
     private async Task CloseAsync()
     {

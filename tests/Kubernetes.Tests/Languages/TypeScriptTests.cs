@@ -19,7 +19,7 @@ public sealed class TypeScriptTests(NodePackages packages) : IClassFixture<NodeP
         var state = await node.StateAsync();
         Assert.DoesNotContain(password, up.Output + string.Concat(state.SelectMany(resources => resources)));
         Assert.Contains("Topology::", $"{state["Secret shop"].Single()["dependencies"]}");
-        Assert.Contains("RandomPassword::orders\"", $"{state["Secret orders-auth"].Single()["dependencies"]}");
+        Assert.Contains("RandomPassword::orders\"", $"{state["PodFiles orders-auth"].Single()["dependencies"]}");
         (await node.RunAsync("pulumi destroy --yes --skip-preview")).Succeeded();
     }
 

@@ -99,7 +99,7 @@ public sealed class MemoryTests
     {
         await replica.WriteAsync(Large);
         await server.AskAsync("CONFIG", "SET", "repl-diskless-sync-delay", "0");
-        await replica.AskAsync("CONFIG", "SET", "masteruser", "default", "masterauth", server.Password);
+        await replica.AskAsync("CONFIG", "SET", "masteruser", server.Admin.User!, "masterauth", server.Admin.Password);
         await replica.AskAsync("REPLICAOF", server.Address, $"{Port}");
         using (await server.ConnectDeafAsync("REPLCONF capa eof\r\n", "PSYNC ? -1\r\n"))
         {

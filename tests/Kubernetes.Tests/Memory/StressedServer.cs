@@ -9,7 +9,8 @@ using RedisInfra.Redis.Resp;
 namespace Kubernetes.Tests.Memory;
 
 /// <summary>The server in one pod, and the stresses that fill its memory.</summary>
-internal sealed class StressedServer(CliProject project, string pod, string address, string password) : IAsyncDisposable
+internal sealed class StressedServer(CliProject project, string pod, string address, string password, Login admin)
+    : IAsyncDisposable
 {
     /// <summary>The sizes of values, in bytes. Each is in another size class of the allocator.</summary>
     public const int Small = 4000, Large = 40_000;
@@ -32,13 +33,16 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
         ["none"] = "{ appendOnly: off, snapshots: false }",
     };
 
-    private readonly ProxyClient _client = new(address, Port, password) { Timeout = TimeSpan.FromMinutes(2) };
+    private readonly ProxyClient _client =
+        new(address, Port, admin.Password, admin.User) { Timeout = TimeSpan.FromMinutes(2) };
 
     public string Pod => pod;
 
     public string Address => address;
 
     public string Password => password;
+
+    public Login Admin => admin;
 
     public long MaxMemory { get; private set; }
 
@@ -49,7 +53,7 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
     {
         var address = (await project.PodsAsync()).Single(found => found.Name == pod).Address;
         var password = await project.SecretAsync($"{deployment}-auth", "password");
-        var server = new StressedServer(project, pod, address, password);
+        var server = new StressedServer(project, pod, address, password, await project.AdminLoginAsync(deployment));
         server.MaxMemory = (await server.InfoAsync()).Number("maxmemory");
         return server;
     }

@@ -10,9 +10,9 @@ public sealed class SharedObjectsTests : ProjectFixture
     {
         var server = SmallDeployment.LinesOf("standalone");
         Project.WriteDeployments(
-            ("alone", $"{server}\npasswordSecret: {{ name: shop, key: redis }}"),
+            ("alone", $"{server}\npasswordSecret: {{ name: shop, key: redis }}\nallowWeakPasswords: true"),
             ("apart", $"{server}\nnamespace: {NewNamespace}\ncreateNamespace: true"));
-        (await Project.RunAsync("preview")).Failed("RI1141 redis-infra:redis.alone.passwordSecret: ", "alone-auth");
+        (await Project.RunAsync("preview")).Failed("RI1141 ", "/shop", "has no key \"redis\"");
 
         foreach (var password in new[] { "old", "newer" })
         {

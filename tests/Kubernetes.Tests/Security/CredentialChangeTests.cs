@@ -22,7 +22,7 @@ public sealed class CredentialChangeTests : ProjectFixture
 
     [LabFact]
     [Trait("Category", "Soak")]
-    public Task Up_TenRotationsInARow_RefusesNoCommand() => ChangeAsync(rotations: 10);
+    public Task Up_TenRotationsInARow_LosesNoWrite() => ChangeAsync(rotations: 10);
 
     private async Task ChangeAsync(int rotations)
     {
@@ -76,8 +76,7 @@ public sealed class CredentialChangeTests : ProjectFixture
         var failedCommands = await CountFailedCommandsAsync();
         var password = _leaks.NewPassword($"password {revision}");
         SetEverywhere("password", JsonSerializer.Serialize(password));
-        // Unlike Redis, a proxy disconnects clients soon after their password has become invalid.
-        Project.Set("pool.previousPassword", JsonSerializer.Serialize(oldPassword));
+        SetEverywhere("previousPassword", JsonSerializer.Serialize(oldPassword));
         SetEverywhere("systemUsersRevision", $"r{revision}");
         SetEverywhere("tls", $"{{ revision: r{revision} }}");
         Project.Set("set.users", $"[ {{ name: reader, rules: '~r{revision}:* +@read' }} ]");
@@ -85,6 +84,10 @@ public sealed class CredentialChangeTests : ProjectFixture
         var up = await UpAndReconnectAsync();
 
         Assert.Equal(failedCommands, await CountFailedCommandsAsync());
+        // The withdrawal makes all clients reconnect once, which can fail the commands that are under way.
+        SetEverywhere("previousPassword", null);
+        (await Project.UpAsync()).Succeeded();
+        await _applications.GoOnAsync();
         var ca = await Project.SecretAsync("orders-access", "ca.crt");
         Assert.NotEqual(oldCa, ca);
         Assert.Equal("PONG", await PingMemberAsync(password, ca));
@@ -100,7 +103,6 @@ public sealed class CredentialChangeTests : ProjectFixture
         await Project.KubectlAsync("patch", "secret/orders-access", "-p", """{"stringData":{"revision":"edited"}}""");
         SetEverywhere("tls", null);
         SetEverywhere("password", "short");
-        Project.Set("pool.previousPassword", null);
         Project.Set("set.sentinelPassword", "\"\"");
 
         (await UpAndReconnectAsync()).Says("RI2395", "The password has only", "The password is empty");

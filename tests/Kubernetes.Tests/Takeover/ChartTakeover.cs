@@ -178,7 +178,8 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
     /// <summary>The old servers are stopped, the aliases lead to the new servers, and these have all keys.</summary>
     public async Task OnlyNewServersServeAsync()
     {
-        Assert.Equal(_digest, await new ManyKeys(project, _access, OurPort).DigestAsync(Ours));
+        var keys = await ManyKeys.OfOursAsync(project, "orders", _access, OurPort);
+        Assert.Equal(_digest, await keys.DigestAsync(Ours));
         await Old.AreStoppedAsync();
         foreach (var alias in chart.Aliases)
         {

@@ -23,6 +23,11 @@ internal sealed class ManyKeys(CliProject project, ServerAccess access, int serv
         return { page[1], #page[2], sum }
         """;
 
+    /// <summary>At our servers, only the administrator may read and load functions.</summary>
+    public static async Task<ManyKeys> OfOursAsync(
+        CliProject project, string deployment, ServerAccess access, int serverPort = 6379) =>
+        new(project, access with { Login = await project.AdminLoginAsync(deployment) }, serverPort);
+
     /// <summary>Sends all keys to each master. That of a cluster takes its own.</summary>
     public async Task FillAsync(string pods, int count) => await Task.WhenAll(
         (await MastersAsync(pods)).Select(master => FillAsync(master, serverPort, count, isProxy: false)));

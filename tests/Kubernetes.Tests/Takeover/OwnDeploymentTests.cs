@@ -10,7 +10,7 @@ public sealed class OwnDeploymentTests : ProjectFixture
 
     private static readonly string s_server = LinesOf("standalone");
 
-    private ManyKeys Keys => new(Project, new() { Login = new(null, Password) });
+    private ManyKeys ThroughProxy => new(Project, new() { Login = new(null, Password) });
 
     [LabFact]
     public async Task Up_PoolIsRenamed_AndAServerWithTlsChangesItsNamespace_ClientsKeepTheirServices()
@@ -49,7 +49,7 @@ public sealed class OwnDeploymentTests : ProjectFixture
         await using var writers = new Writers(Project);
         foreach (var move in moves)
             await StartUsingAsync(move.Name, writers);
-        var digests = await Task.WhenAll(moves.Select(move => Keys.DigestAsync(CliProject.MemberLabels(move.Name))));
+        var digests = await Task.WhenAll(moves.Select(move => DigestAsync(Project, move.Name)));
 
         Project.WriteDeployments([.. old, .. successors]);
         foreach (var move in moves)
@@ -68,19 +68,21 @@ public sealed class OwnDeploymentTests : ProjectFixture
         await writers.LostNothingAsync();
         foreach (var (move, digest) in moves.Zip(digests))
         {
-            var keys = new ManyKeys(move.NewPlace ?? Project, new() { Login = new(null, Password) });
-            Assert.Equal(digest, await keys.DigestAsync(CliProject.MemberLabels(move.NewName)));
+            Assert.Equal(digest, await DigestAsync(move.NewPlace ?? Project, move.NewName));
             Assert.NotNull(await Project.GetAsync("Service", move.Name));
         }
     }
+
+    private static async Task<(long Keys, long Sum, int Libraries)> DigestAsync(CliProject place, string name) =>
+        await (await ManyKeys.OfOursAsync(place, name, new())).DigestAsync(CliProject.MemberLabels(name));
 
     private async Task StartUsingAsync(string name, Writers writers)
     {
         var isPool = name == "pool";
         if (isPool)
-            await Keys.FillAsync(await Project.AddressAsync(name), 22121, KeyCount, isProxy: true);
+            await ThroughProxy.FillAsync(await Project.AddressAsync(name), 22121, KeyCount, isProxy: true);
         else
-            await Keys.FillAsync(CliProject.MemberLabels(name), KeyCount);
+            await (await ManyKeys.OfOursAsync(Project, name, new())).FillAsync(CliProject.MemberLabels(name), KeyCount);
 
         var options = isPool ? "22121,proxy=Twemproxy" : "6379";
         await writers.StartAsync($"{name}:{options},password={Password}", isCluster: name == "cluster");

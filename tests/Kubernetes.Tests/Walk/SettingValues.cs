@@ -9,6 +9,7 @@ internal static class SettingValues
     private const string Pvcs = "{ claims: { size: 100Mi } }";
     private const string Nfs = "{ nfs: { server: 10.250.0.2, path: /export/$NAMESPACE } }";
     private const string Ephemeral = "{ ephemeral: {} }";
+    private const string RulesOfDefault = "[{ name: default, rules: '&* +@all ~*' }]";
 
     /// <summary>Once a year, so that backups only run when the walk draws them.</summary>
     private const string Rarely = "'0 0 1 7 *'";
@@ -58,8 +59,12 @@ internal static class SettingValues
         ("password", ["$RANDOM"]),
         ("previousPassword", ["$RANDOM"]),
         ("sentinelPassword", ["$RANDOM"]),
-        ("passwordSecret", ["{ name: password, key: value }"]),
-        ("*sers", ["[{ name: app }]", "[{ name: app, password: $RANDOM }, { name: other }]"]),
+        ("passwordSecret", ["{ name: password, key: value }", "{ name: password, key: value, revision: $RANDOM }"]),
+        ("twemproxy:users", [RulesOfDefault]),
+        ("*sers", [
+            "[{ name: app }]", "[{ name: app, password: $RANDOM }, { name: other }]", RulesOfDefault,
+            "[{ name: app, passwordSecret: { name: password, key: value, revision: $RANDOM } }]",
+        ]),
         ("*evision", ["$RANDOM"]),
         ("zookeeper:tls", ["{ plainText: true }"]),
         ("tls", ["{}", "{ plainText: true }"]),

@@ -79,9 +79,17 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             $"{access}/{folder}", AccessFiles.Default(Password) + users, own, Kind == ServerKind.Sentinel, settings);
         foreach (var (name, text) in others.Prepend(("tls.crt", "")).Prepend(("external", "")))
             File.WriteAllText($"{access}/{folder}/{name}", text);
-        File.CreateSymbolicLink($"{access}/..new", folder);
-        Assert.Equal(0, Signals.Rename($"{access}/..new", $"{access}/..data"));
+        Publish(access, folder);
         return revision;
+    }
+
+    /// <summary>Replaces the value of a user's own Secret.</summary>
+    public void MountPassword(string path, string value)
+    {
+        var (volume, folder) = (PathOf(PodLayout.PasswordsFolder), $"..{++_versions}");
+        Directory.CreateDirectory(Path.GetDirectoryName($"{volume}/{folder}/{path}")!);
+        File.WriteAllText($"{volume}/{folder}/{path}", value);
+        Publish(volume, folder);
     }
 
     /// <summary>Writes the program that the provider carries.</summary>
@@ -273,6 +281,12 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         if (container is not null)
             Signals.KillGroup(container);
         container?.Dispose();
+    }
+
+    private static void Publish(string volume, string folder)
+    {
+        File.CreateSymbolicLink($"{volume}/..new", folder);
+        Assert.Equal(0, Signals.Rename($"{volume}/..new", $"{volume}/..data"));
     }
 
     private async Task<bool> ProbeAsync(string path, CancellationToken cancellationToken) =>

@@ -80,13 +80,13 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
     private static string DocumentedRules()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "how-to", "secure.md"));
-        Assert.Contains($"\n{ServerUsers.ApplicationRules}\n", page);
-        return ServerUsers.ApplicationRules;
+        Assert.Contains($"\n{AclUser.ApplicationRules}\n", page);
+        return AclUser.ApplicationRules;
     }
 
     private Task<int> ServerAsync(string more = "") => StartAsync(hasTls, $"""
         requirepass password-of-default
-        user app on >{Password} {DocumentedRules()} {RedisUsers.RefreshSelector}
+        user app on >{Password} {DocumentedRules()} {AclUser.RefreshSelector}
         {more}
         """);
 
@@ -116,7 +116,7 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
     {
         var port = await StartAsync(hasTls, $"""
             requirepass password-of-default
-            user app on >{SentinelPassword} {ServerUsers.OpenSentinelRules}
+            user app on >{SentinelPassword} {AclUser.OpenSentinelRules}
             sentinel resolve-hostnames yes
             sentinel announce-hostnames yes
             sentinel monitor orders {Host} {await ServerAsync()} 1

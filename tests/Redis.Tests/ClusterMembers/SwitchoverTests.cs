@@ -73,7 +73,7 @@ public sealed class SwitchoverTests : IAsyncLifetime
     public async Task Promotion_AUserWithoutChannels_IsToldToRefresh(bool isPlanned)
     {
         var listener = _pods.Of(1, 0);
-        string[] rules = ["on", ">secret", "~app:*", "+@read", .. RedisUsers.RefreshSelector.Split(' ')];
+        string[] rules = ["on", ">secret", "~app:*", "+@read", .. AclUser.RefreshSelector.Split(' ')];
         await _pods.CliAsync(listener, ["ACL", "SETUSER", "app", .. rules]);
         using var client = new StreamReader(await listener.ConnectAsync(PodLayout.ServerPort, _pods.Deadline));
         var subscribe = Encoding.ASCII.GetBytes($"AUTH app secret\r\nSUBSCRIBE {PodLayout.RefreshChannel}\r\n");

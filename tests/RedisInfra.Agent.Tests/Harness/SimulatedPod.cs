@@ -230,6 +230,7 @@ internal abstract class SimulatedPod
         ["CONFIG", "SET", .. var pairs] => SetSettings(pairs),
         ["ACL", "LIST"] => Replies.Texts(Users.Select(user => $"user {user.Key} {string.Join(' ', user.Value)}")),
         ["ACL", "SETUSER", var name, .. var rules] => Ok(() => Users[name] = rules),
+        ["ACL", "LOG", _] => Replies.Texts([]),
         ["ACL", "USERS"] => Replies.Texts(Users.Keys),
         ["CLIENT", "NO-EVICT" or "KILL", ..] => Replies.Ok,
         _ => ExecuteOwn(words) ?? throw _world.Fail($"{Host} has no command {string.Join(' ', words)}"),

@@ -15,7 +15,7 @@ internal sealed class Marks
     private static readonly string[] s_open =
     [
         "username", "users", "sentinel-users", "revision", "ports", "internal", "ca.crt", "tls.crt", "tls.key",
-        "namespace", "external", "exporter.pl", "http.pl", "certificate",
+        "namespace", "external", "exporter.pl", "http.pl", "certificate", "password-sources",
     ];
 
     /// <summary>The secrets by the texts that reveal them.</summary>

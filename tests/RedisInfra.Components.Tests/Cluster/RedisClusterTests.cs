@@ -1,6 +1,5 @@
 using System.Collections;
 using Pulumi;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
 
@@ -35,7 +34,6 @@ public sealed class RedisClusterTests
                 "cache > kubernetes:apps/v1:StatefulSet cache-shard-1",
                 "cache > kubernetes:apps/v1:StatefulSet cache-shard-2",
                 "cache > kubernetes:core/v1:ConfigMap cache-mark",
-                "cache > kubernetes:core/v1:Secret cache-auth",
                 "cache > kubernetes:core/v1:Service cache-nodes",
                 "cache > kubernetes:core/v1:Service cache-service",
                 "cache > kubernetes:core/v1:ServiceAccount cache-account",
@@ -56,6 +54,7 @@ public sealed class RedisClusterTests
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:HealthCheck cache-last-check",
                 "cache > redisinfra:index:PodFiles cache-agent",
+                "cache > redisinfra:index:PodFiles cache-auth",
                 "cache > redisinfra:index:PodFiles cache-binding",
                 "cache > redisinfra:index:PodFiles cache-config",
                 "cache > redisinfra:index:PodFiles cache-set",
@@ -113,7 +112,7 @@ public sealed class RedisClusterTests
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["cache-auth.stringData.password", "cache-binding.files.connectionString", "cache-binding.files.password"],
+            ["cache-auth.files.password", "cache-binding.files.connectionString", "cache-binding.files.password"],
             places.Where(path => !path.EndsWith("-password.initial") && path != "cache-binding.files.uri"));
     }
 
@@ -129,9 +128,9 @@ public sealed class RedisClusterTests
                 {
                     Input<string>? password = transformed.Args switch
                     {
-                        SecretArgs secret => secret.StringData.Apply(data => data["password"]),
-                        PodFiles.Args binding when transformed.Resource.GetResourceName() == "cache-binding" =>
-                            binding.Files!.Apply(files => files["password"]),
+                        PodFiles.Args secret
+                            when transformed.Resource.GetResourceName() is "cache-auth" or "cache-binding" =>
+                            secret.Files!.Apply(files => files["password"]),
                         TopologyArgs topology => topology.Password,
                         Credentials.Args access => access.Users.Apply(users => users["users"]),
                         _ => null,

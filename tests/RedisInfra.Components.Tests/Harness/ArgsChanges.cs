@@ -93,6 +93,7 @@ internal static class ArgsChanges
         ["DefaultUser"] = args => (args.DefaultUser, args.Users) =
             (false, [new RedisUserArgs { Name = "app", Rules = "~* +@read" }]),
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],
+        ["BindingAnnotations"] = args => args.BindingAnnotations.Add("example.org/copy", "shop"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Config"] = args => args.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
         ["UnsupportedConfig"] = args => args.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },

@@ -27,6 +27,7 @@ internal sealed class RecordingMocks : IMocks
         {
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
                 state.SetItem("result", GeneratedPassword),
+            "redisinfra:index:ExistingPassword" => state.SetItem("current", GeneratedPassword).SetItem("earlier", ""),
             "redisinfra:index:Preflight" => state
                 .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname")),
             "redisinfra:index:BackupCheck" when DeclaredFingerprint(state) is { } fingerprint =>

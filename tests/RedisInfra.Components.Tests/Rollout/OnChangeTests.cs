@@ -46,6 +46,9 @@ public sealed class OnChangeTests
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
 
+    private static RedisUserArgs UserWithSecret =>
+        new() { Name = "app", PasswordSecret = new() { Name = "shop", Key = "redis" } };
+
     [Fact]
     public async Task Preview_EachArgumentChanged_IsWhatItDeclares()
     {
@@ -103,6 +106,11 @@ public sealed class OnChangeTests
         .. Of(() => new RedisClusterArgs(), new() { ["Tls"] = args => args.Tls = new() }),
         .. Of(() => new RedisSentinelArgs(), new() { ["Tls"] = args => args.Tls = new() }),
         .. Of(() => new RedisClusterArgs(), new() { ["External"] = args => args.External = new() }),
+        .. Of(() => new RedisSentinelArgs(), new()
+        {
+            ["Users"] = args => args.Users = [UserWithSecret],
+            ["SentinelUsers"] = args => args.SentinelUsers = [UserWithSecret],
+        }),
         .. Of(() => new RedisSentinelArgs(), new() { ["External"] = args => args.External = new() }),
         .. Of(
             () => new RedisStandaloneArgs { Monitoring = new() },

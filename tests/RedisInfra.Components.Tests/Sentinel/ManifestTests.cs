@@ -39,7 +39,7 @@ public sealed class ManifestTests
     [Fact]
     public async Task Users_OfBoth_HaveOnePasswordInTwoSecrets_AndPodsHaveDigestsOnly()
     {
-        const string Refresh = RedisUsers.RefreshSelector;
+        const string Refresh = AclUser.RefreshSelector;
         var run = await RunAsync(Variants.Args("everything"));
 
         var set = SetOf(run);
@@ -58,7 +58,7 @@ public sealed class ManifestTests
             .InputsOf("cache-access")["users"])["users"];
 
         static ImmutableDictionary<string, object> DataOf(ClusterRun run, string name) =>
-            (ImmutableDictionary<string, object>)run.Mocks.InputsOf(name)["stringData"];
+            (ImmutableDictionary<string, object>)run.Mocks.InputsOf(name)["files"];
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class ValidationTests
                 new RedisUserArgs { Name = "app", Rules = "+set" },
                 new RedisUserArgs { Name = "exporter", Rules = "+get" },
             ],
-            SentinelUsers = [new RedisUserArgs { Name = "default", Rules = "+get" }],
+            SentinelUsers = [new RedisUserArgs { Name = "redisinfra-x", Rules = "+get" }],
             Proxy = new RedisSentinelProxyArgs
             {
                 Replicas = 1,

@@ -12,6 +12,11 @@ internal static class Variants
         ["default"] = () => new RedisSentinelArgs(),
         ["scenario"] = Scenario,
         ["everything"] = Everything,
+        ["password-secrets"] = () => new RedisSentinelArgs
+        {
+            PasswordSecret = new() { Name = "shop", Key = "redis" },
+            Users = [new() { Name = "app", PasswordSecret = new() { Name = "app", Key = "redis", Revision = "2" } }],
+        },
         ["monitored"] = () => new RedisSentinelArgs { Monitoring = new MonitoringArgs() },
     };
 

@@ -117,7 +117,9 @@ public sealed class TakeoverTests
         var open = await TargetAsync(new() { Password = Output.CreateSecret(""), AllowWeakPasswords = true });
         var withUser = await TargetAsync(new() { Users = [new() { Name = "App", Rules = "~app:* +@read" }] });
 
-        Assert.Equal(["+@all -@admin +role"], open.Permissions["default"].Selectors);
+        string[] ofDefault = [AclUser.ApplicationRules["~* &* ".Length..]];
+        Assert.Equal(ofDefault, open.Permissions["default"].Selectors);
+        Assert.Equal(ofDefault, withUser.Permissions["default"].Selectors);
         Assert.Equal(["+@read"], withUser.Permissions["App"].Selectors);
     }
 

@@ -63,6 +63,8 @@ public sealed class ArgsTests
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
         ["AllowWeakPasswords"] = args => (args.AllowWeakPasswords, args.Password) = (true, "another-password"),
+        ["Users"] = args => args.Users = [new RedisUserArgs { Name = "default", Rules = "~* +@read" }],
+        ["BindingAnnotations"] = args => args.BindingAnnotations.Add("example.org/copy", "shop"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

@@ -70,7 +70,7 @@ public sealed class SlipTests
             .Select(text => text.Path)
             .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["cache-access.files.password", "cache-auth.stringData.password",
+            ["cache-access.files.password", "cache-auth.files.password",
                 "cache-binding-alpha.files.connectionString", "cache-binding-alpha.files.password"],
             places);
         Assert.DoesNotContain("redis_auth", ProxyRun.ConfigOf(run), StringComparison.Ordinal);

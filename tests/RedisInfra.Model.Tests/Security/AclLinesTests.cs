@@ -45,10 +45,10 @@ public sealed class AclLinesTests
     [InlineData("app reset on #old", "other reset on #old", true)]
     [InlineData("app reset on #old", "app reset off", true)]
     [InlineData("app reset on nopass", "app reset on #new", true)]
-    [InlineData("app reset on #old", "app reset on #new #old", false)]
     [InlineData("app reset on #new #old", "app reset on #new", false)]
-    [InlineData("app reset off", "app reset on #new", false)]
-    [InlineData("redisinfra-admin reset on #old", "redisinfra-admin reset on #new", false)]
-    public void LockedOut_TheCurrentPasswordIsRevoked_NamesTheUser(string old, string desired, bool isLockedOut) =>
-        Assert.Equal(isLockedOut ? ["app"] : [], AclLines.LockedOut($"user {old}\n", $"user {desired}\n"));
+    [InlineData("app reset on #old", "app reset on #new #old", null)]
+    [InlineData("app reset off", "app reset on #new", null)]
+    [InlineData("redisinfra-admin reset on #old", "redisinfra-admin reset on #new", null)]
+    public void LockedOut_PasswordIsWithdrawn_NamesTheUser(string old, string desired, bool? isCurrent) => Assert.Equal(
+        isCurrent is null ? [] : [("app", isCurrent.Value)], AclLines.LockedOut($"user {old}\n", $"user {desired}\n"));
 }

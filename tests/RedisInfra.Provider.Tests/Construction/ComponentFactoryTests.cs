@@ -94,22 +94,19 @@ public sealed class ComponentFactoryTests : IMocks
     }
 
     [Fact]
-    public async Task Construct_PasswordSecretLacksTheKey_FailsInsteadOfWaitingForItsOutputs()
+    public async Task Construct_InputIsRefusedLater_FailsInsteadOfWaitingForItsOutputs()
     {
-        var inputs = Inputs($$"""{ "passwordSecret": { "name": "shop", "key": "redis" }, {{Storage}} }""");
+        var inputs = Inputs($$"""{ "password": "short", {{Storage}} }""");
 
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => ConstructAsync("RedisStandalone", inputs));
 
-        Assert.StartsWith("RI1141 RedisStandalone \"a\": ", refused.Message);
+        Assert.StartsWith("RI2011 RedisStandalone \"a\"", refused.Message);
     }
 
     Task<(string? id, object state)> IMocks.NewResourceAsync(MockResourceArgs args)
     {
         _created.Add(args);
-        var data = ImmutableDictionary<string, object>.Empty.Add("other", "");
-        var secret = args.Inputs.SetItem("data", data).SetItem("metadata", data.Clear());
-        var state = args.Name == "a-password" ? secret : args.Inputs;
-        return Task.FromResult<(string?, object)>((args.Name, state));
+        return Task.FromResult<(string?, object)>((args.Name, args.Inputs));
     }
 
     Task<object> IMocks.CallAsync(MockCallArgs args) => Task.FromResult<object>(args.Args);

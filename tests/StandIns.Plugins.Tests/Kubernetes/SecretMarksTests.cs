@@ -22,7 +22,7 @@ public sealed class SecretMarksTests
         Assert.True(marked["data"].IsSecret);
         Assert.True(marked["stringData"].IsSecret);
         var notes = ObjectName.Map(ObjectName.Metadata(marked), "annotations");
-        Assert.True(notes["kubectl.kubernetes.io/last-applied-configuration"].IsSecret);
+        Assert.False(notes["kubectl.kubernetes.io/last-applied-configuration"].IsSecret);
         Assert.False(notes["note"].IsSecret);
     }
 

@@ -19,6 +19,9 @@ public sealed record MountedAccess(
     /// <summary>Whether servers use TLS among themselves.</summary>
     public bool IsInternalTls { get; init; }
 
+    /// <summary>What the Secrets of the users with a <c>passwordSecret</c> have.</summary>
+    public IReadOnlyList<MountedPassword> Passwords { get; init; } = [];
+
     /// <summary>The password with which the server logs in to others; "" if it doesn't.</summary>
     public string PeerPassword { get; init; } = "";
 

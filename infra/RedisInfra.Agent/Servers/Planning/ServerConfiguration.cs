@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Security;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
@@ -14,7 +15,7 @@ namespace RedisInfra.Agent.Servers.Planning;
 /// <param name="State">What the agent remembers.</param>
 public sealed record ServerConfiguration(string Config, MountedAccess Access, ServerState State)
 {
-    /// <summary>The user with which the agent logs in. It can't read or write keys of applications.</summary>
+    /// <summary>The user with which the agent logs in. It can't read or write keys.</summary>
     public const string AgentUser = "redisinfra-agent";
 
     /// <summary>
@@ -23,11 +24,11 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     public const string Nobody = "127.0.0.1 1";
 
     private const string MaxMemory = "maxmemory";
-    private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
+    private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser +acl|log +client|kill";
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
-        + " +multi +discard +function|load +function|delete +client|pause +memory|purge +eval_ro"
-        + $" +client|list +client|kill +publish &{PodLayout.RefreshChannel}";
+        + " +multi +discard +function|load +function|delete +client|pause +memory|purge"
+        + $" +client|list +publish &{PodLayout.RefreshChannel}";
 
     /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";
@@ -63,11 +64,14 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     public string[] SetAgentUser =>
         ["ACL", "SETUSER", AgentUser, "reset", "on", $">{State.Password}", .. AgentRules.Split(' ')];
 
+    /// <summary>The words of each user's ACL line after its name.</summary>
+    public Dictionary<string, string[]> RulesByUser =>
+        ConfigText.Lines(Users).ToDictionary(words => words[1], words => words[2..]);
+
     private string AgentRules => Kind switch
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
-        ServerKind.Member =>
-            $"{ServerRules} +replicaof +failover +replconf +acl|users +exists %R~redisinfra:*",
+        ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +acl|users",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
             + " +cluster|failover +cluster|saveconfig +cluster|setslot +cluster|links",
         _ => ServerRules,
@@ -85,7 +89,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
             var restrictsSentinels = Kind == ServerKind.Member && !State.HasJoined;
             string[] lines =
             [
-                .. Access.Users.Split('\n'),
+                .. Access.Users.Split('\n').Select(WithAddedPasswords),
                 $"user {string.Join(' ', SetAgentUser[2..])}",
                 PeerUser.Line(Kind, Access, [PodIp, Announcement?.StableIp]),
             ];
@@ -135,11 +139,32 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>The commands after which a server has exactly the declared users.</summary>
     public IEnumerable<string[]> UserCommands(ServerSetup now)
     {
-        var users = ConfigText.Lines(Users).ToList();
-        var undeclared = now.Users.Keys.Except(users.Select(words => words[1]));
-        var setUsers = users.Select(string[] (words) => ["ACL", "SETUSER", .. words[1..]]);
-        var deleteUsers = undeclared.Select(string[] (name) => ["ACL", "DELUSER", name]);
+        var users = RulesByUser;
+        var setUsers = users.Select(string[] (user) => ["ACL", "SETUSER", user.Key, .. user.Value]);
+        var deleteUsers = now.Users.Keys.Except(users.Keys).Select(string[] (name) => ["ACL", "DELUSER", name]);
         return setUsers.Concat(deleteUsers);
+    }
+
+    /// <summary>
+    /// The users that lose a password, or are switched off. Redis leaves their connections open, unlike those of a
+    /// deleted user, and doesn't know with which password a client has logged in.
+    /// </summary>
+    public IEnumerable<string> UsersThatLoseAPassword(ServerSetup now) =>
+        from user in RulesByUser
+        // The agent's line has its password in clear, and that never changes.
+        where user.Key != AgentUser && now.Users.ContainsKey(user.Key)
+        let accepted = PasswordsIn(user.Value)
+        let before = PasswordsIn(now.Users[user.Key].Split(' ')[2..])
+        where !accepted.Contains(PasswordText.NoPassword) && before.Except(accepted).Any()
+        select user.Key;
+
+    /// <inheritdoc cref="HealthReport.ValidPasswords"/>
+    public Dictionary<string, int>? CountValidPasswords()
+    {
+        if (Access.Passwords.Count == 0)
+            return null;
+        return RulesByUser.IntersectBy(Access.Passwords.Select(mounted => mounted.Source.User), user => user.Key)
+            .ToDictionary(user => user.Key, user => PasswordsIn(user.Value).Count);
     }
 
     /// <summary>The declared settings that the server may not have, and defaults for those that are removed.</summary>
@@ -190,6 +215,20 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         if (Access.PeerPassword != "")
             settings[Kind == ServerKind.Sentinel ? "auth-pass" : "masterauth"] = Access.PeerPassword;
         return settings;
+    }
+
+    /// <summary>The digests with which a user can log in, or "nopass".</summary>
+    private static HashSet<string> PasswordsIn(string[] rules)
+    {
+        var isOn = rules.Select(rule => rule.ToLowerInvariant()).LastOrDefault(rule => rule is "on" or "off") == "on";
+        return isOn ? [.. rules.Where(PasswordText.IsAclWord)] : [];
+    }
+
+    private string WithAddedPasswords(string line)
+    {
+        var added = State.AddedPasswords?.FirstOrDefault(
+            known => line.StartsWith($"user {known.User} ", StringComparison.Ordinal));
+        return added is null ? line : $"{line} {added.AclWords}";
     }
 
     private static bool IsSentinelUser(string line) =>

@@ -44,15 +44,12 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
 
     /// <summary>What is remembered of a server that gets <see cref="ServerStep.Prepare"/>.</summary>
     public static ServerState Prepared(ServerState state, ServerProcess process, DataFiles files, bool isAofDeclared) =>
-        new(state.Password)
+        state.ForNextProcess() with
         {
             Process = process,
             FailedToLoad = HasEndedWhileLoading(state) && (files.HasAof || files.HasSnapshot),
             IsFromAof = files.HasAof,
             Conversion = files.ConversionTo(isAofDeclared),
-            Certificates = state.Certificates,
-            MemoryShare = state.MemoryShare,
-            Roster = state.Roster,
         };
 
     /// <summary>What is remembered of a server that has answered.</summary>

@@ -51,6 +51,18 @@ public sealed record ServerState(string Password) : IDocument
     /// <summary>The server's certificates; null if it never had any.</summary>
     public CertificateRotation? Certificates { get; init; }
 
+    /// <summary>The passwords from the users' own Secrets; null if no user has such a Secret.</summary>
+    public IReadOnlyList<AddedPasswords>? AddedPasswords { get; init; }
+
+    /// <summary>
+    /// The users that are losing a password, and whose connections may still be open; null if there are none. Once the
+    /// server has the new passwords, nothing else shows that.
+    /// </summary>
+    public IReadOnlyList<string>? UsersToDisconnect { get; init; }
+
+    /// <summary>When a reload last changed the users of this server process; null if none has.</summary>
+    public DateTimeOffset? UsersChangedAt { get; init; }
+
     /// <summary>
     /// The <see cref="MountedAccess.Version"/> of the mounted files that was last applied completely; null while it
     /// isn't certain which version the server has.
@@ -69,6 +81,15 @@ public sealed record ServerState(string Password) : IDocument
     /// hand.
     /// </summary>
     public ServerSetup? DriftBaseline { get; init; }
+
+    /// <summary>What outlasts the server's process.</summary>
+    public ServerState ForNextProcess() => new(Password)
+    {
+        Certificates = Certificates,
+        AddedPasswords = AddedPasswords,
+        MemoryShare = MemoryShare,
+        Roster = Roster,
+    };
 
     /// <summary>Describes the state without any password.</summary>
     public override string ToString() => $"{Process}, {Conversion}, loaded: {HasLoaded}";

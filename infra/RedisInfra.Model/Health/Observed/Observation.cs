@@ -37,6 +37,9 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The certificates that the pods present to clients; empty if only the objects were read.</summary>
     public ImmutableArray<ServedCertificate> ServedCertificates { get; init; } = [];
 
+    /// <summary>The passwords that come from other people's Secrets, as far as these could be read.</summary>
+    public ImmutableArray<ObservedPassword> Passwords { get; init; } = [];
+
     /// <summary>The hosts to which the bindings send clients with TLS: "orders.prod.svc".</summary>
     public ImmutableArray<string> BindingHosts { get; init; } = [];
 

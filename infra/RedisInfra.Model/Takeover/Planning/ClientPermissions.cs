@@ -76,8 +76,7 @@ internal sealed class ClientPermissions(TakeoverRequest request, Installation so
 
     private void CheckCommands(string user, Func<string, bool> isLost, ClientReport report)
     {
-        // The default user is only restricted if it has no password.
-        var reason = user == DefaultUser ? "without a password" : $"with the declared rules of the user {user}";
+        var reason = $"with the rules of the user {user}";
         var senders = clients.Where(client => client.Origin != ClientOrigin.SourcePod)
             .SelectMany(client => client.DataConnections, (client, connection) => (client, connection))
             .Where(entry => entry.connection.User == user && isLost(entry.connection.LastCommand))
@@ -103,8 +102,8 @@ internal sealed class ClientPermissions(TakeoverRequest request, Installation so
 
         if (user == DefaultUser && isLost("config|get"))
         {
-            report.Warnings.Add("without a password, clients can't run admin commands such as CONFIG GET, CONFIG SET "
-                + "and CLIENT LIST. The preview sends these itself, so the statistics can't show whether clients do");
+            report.Warnings.Add("the default user can't run CONFIG here, unless you declare its rules in users. The "
+                + "preview sends CONFIG itself, so the statistics can't show whether clients do");
         }
     }
 

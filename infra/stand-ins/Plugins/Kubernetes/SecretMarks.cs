@@ -4,13 +4,10 @@ using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Expe
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
 
-/// <summary>Marks secrets in the API server's answers, so that no state file has a Secret in clear.</summary>
+/// <summary>Marks secrets in the API server's answers. As in the official provider, annotations stay clear.</summary>
 internal static class SecretMarks
 {
     private static readonly ImmutableArray<string> s_secretFields = ["data", "stringData"];
-
-    /// <summary>The annotation into which kubectl apply copies the whole manifest, including values.</summary>
-    private const string LastApplied = "kubectl.kubernetes.io/last-applied-configuration";
 
     /// <summary>
     /// Marks everything in <paramref name="live"/> that is secret in <paramref name="inputs"/>, and always the values
@@ -23,7 +20,7 @@ internal static class SecretMarks
             return marked;
         foreach (var field in s_secretFields.Where(marked.ContainsKey))
             marked = marked.SetItem(field, marked[field].WithSecret(true));
-        return MarkLastApplied(marked);
+        return marked;
     }
 
     public static bool HasSecret(PropertyValue value) =>
@@ -46,19 +43,5 @@ internal static class SecretMarks
         }
 
         return values;
-    }
-
-    private static Bag MarkLastApplied(Bag live)
-    {
-        if (!live.TryGetValue("metadata", out var metadata) || !metadata.TryGetMap(out var fields)
-            || !fields.TryGetValue("annotations", out var annotations) || !annotations.TryGetMap(out var notes)
-            || !notes.TryGetValue(LastApplied, out var applied))
-        {
-            return live;
-        }
-
-        notes = notes.SetItem(LastApplied, applied.WithSecret(true));
-        fields = fields.SetItem("annotations", new PropertyValue(notes));
-        return live.SetItem("metadata", new PropertyValue(fields));
     }
 }

@@ -24,6 +24,7 @@ files:
   deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
   external: ""
   internal: plain
+  password-sources: {format: 1, users: []}
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
@@ -36,10 +37,11 @@ files:
 kubernetes: {namespace: default, deployment: cache}
 spec:
   labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  logins: [{generated: auth, hasPrevious: false, isAtSentinels: false, user: default}]
   pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
 users:
   users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all -@admin -@dangerous +info +role +keys +sort +sort_ro +flushdb +client|list -function -script|debug (resetchannels &__Booksleeve_MasterChanged +subscribe)
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-replica reset on #29e40aceb87dd332de1a1d1199ee2b911065f4b9774f5d303ad2539ece9342fe resetchannels +psync +sync +replconf +ping
@@ -246,7 +248,16 @@ spec:
   isAgent: true
   labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# PodFiles cache-auth
+files: {password: (the password)}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-auth
+  isAgent: false
+  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # PodFiles cache-binding
+annotations: {}
 files:
   connectionString: cache.default.svc:6379,keepAlive=10,password=(the password)
   host: cache.default.svc
@@ -383,17 +394,6 @@ spec:
   pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
   workloads: [cache-0, cache-1, cache-2]
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
----
-# Secret cache-auth
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-auth
-  namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
-  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData: {password: (the password)}
-type: Opaque
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -595,6 +595,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: password-sources, path: password-sources}
           - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}
@@ -753,6 +754,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: password-sources, path: password-sources}
           - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}
@@ -911,6 +913,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: password-sources, path: password-sources}
           - {key: settings, path: settings}
           - {key: external, path: external}
           - {key: admin, path: admin}

@@ -24,6 +24,7 @@ files:
   ca.crt: ""
   deployment: 1c0e05aaf313be8b43827a3d16523f54a0c6561b66dc3ee4e0053993f88ad857
   internal: plain
+  password-sources: {format: 1, users: []}
   ports: plain
   restore: 5f6be105df83b7190c5ff182b2f71ab798ad1ad2d2bfc476dbbc7b3e6ba5a56b
   settings: |
@@ -34,10 +35,11 @@ files:
 kubernetes: {namespace: default, deployment: cache}
 spec:
   labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  logins: [{generated: auth, hasPrevious: false, isAtSentinels: false, user: default}]
   pods: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
 users:
   users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all -@admin -@dangerous +info +role +keys +sort +sort_ro +flushdb +client|list -function -script|debug (resetchannels &__Booksleeve_MasterChanged +subscribe)
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-restore reset on #8bd637a967f5b1335746a37f5500e6b3ae8ae8e30626772a899cd091cfe2a05f resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select -function +function|list +function|dump +function|load +function|delete +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict
 ---
@@ -146,7 +148,16 @@ spec:
   isAgent: true
   labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# PodFiles cache-auth
+files: {password: (the password)}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-auth
+  isAgent: false
+  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # PodFiles cache-binding
+annotations: {}
 files:
   connectionString: cache.default.svc:6379,keepAlive=10,password=(the password)
   host: cache.default.svc
@@ -244,17 +255,6 @@ generations: {cache: 0}
 kubernetes: {namespace: default, deployment: cache}
 spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache]}
 workloads: {cache: (digest)}
----
-# Secret cache-auth
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-auth
-  namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
-  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData: {password: (the password)}
-type: Opaque
 ---
 # Service cache-nodes
 apiVersion: v1
@@ -413,6 +413,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: password-sources, path: password-sources}
           - {key: settings, path: settings}
           - {key: admin, path: admin}
           - {key: ports, path: ports}

@@ -27,6 +27,7 @@ files:
     maxmemory-policy noeviction
     repl-ping-replica-period 2
   password: (the password)
+  password-sources: {format: 1, users: []}
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
   proxy: e6c2b3eb33e8350e602c22c025ac5f5a9bcfe3e7495641a81e8c2235b1d4ce59
@@ -40,10 +41,11 @@ files:
 kubernetes: {namespace: default, deployment: cache}
 spec:
   labels: {app.kubernetes.io/component: access, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+  logins: [{generated: auth, hasPrevious: false, isAtSentinels: false, user: default}]
   pods: app.kubernetes.io/instance in (cache),app.kubernetes.io/component in (node,sentinel,proxy),app.kubernetes.io/managed-by=redisinfra
 users:
   users: |
-    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all
+    user default reset on #30c6b4d754d64cf413a36c6d61fe32766da6f71e4bb29c1e4e72b7349abf69bc ~* &* +@all -@admin -@dangerous +info +role +keys +sort +sort_ro +flushdb +client|list -function -script|debug (resetchannels &__Booksleeve_MasterChanged +subscribe)
     user redisinfra-admin reset on #450280333ea91854796c245c6fca6a2b3a9d8344a96b8632e320df7a46ddb954 ~* &* +@all
     user redisinfra-provider reset on #85a1acc72dd33591b39de04322e071b489a18f20779f7b5e50b10646542047a8 resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex +dump +restore +restore-asking +migrate +del +unlink +flushall
     user redisinfra-proxy reset on #4e36dca3ecbd266ef8d9da2a687e48eacd35d02a5675efd4189adb1c30660f2c resetchannels +client|kill +function|list
@@ -348,7 +350,16 @@ spec:
   isAgent: true
   labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# PodFiles cache-auth
+files: {password: (the password)}
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  name: cache-auth
+  isAgent: false
+  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
+---
 # PodFiles cache-binding-main
+annotations: {}
 files:
   connectionString: cache.default.svc:22121,proxy=Twemproxy,keepAlive=10,password=(the password)
   host: cache.default.svc
@@ -493,17 +504,6 @@ spec:
   pods: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
   workloads: []
 workloads: {}
----
-# Secret cache-auth
-apiVersion: v1
-kind: Secret
-metadata:
-  name: cache-auth
-  namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
-  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
-stringData: {password: (the password)}
-type: Opaque
 ---
 # Service cache-service
 apiVersion: v1
@@ -684,6 +684,7 @@ spec:
           defaultMode: 288
           items:
           - {key: users, path: users}
+          - {key: password-sources, path: password-sources}
           - {key: main-settings, path: settings}
           - {key: admin, path: admin}
           - {key: ports, path: ports}

@@ -108,6 +108,14 @@ spec:
   isAgent: true
   labels: {app.kubernetes.io/component: agent, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
+# PodFiles zk-auth
+files: {password: (the password)}
+kubernetes: {namespace: default, deployment: zk}
+spec:
+  name: zk-auth
+  isAgent: false
+  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
+---
 # PodFiles zk-config
 files:
   log4j.properties: |
@@ -211,17 +219,6 @@ generations: {zk: 0}
 kubernetes: {namespace: default, deployment: zk}
 spec: {deployment: zk, maxUnavailable: 1, moves: servers, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
 workloads: {zk: (digest)}
----
-# Secret zk-auth
-apiVersion: v1
-kind: Secret
-metadata:
-  name: zk-auth
-  namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
-  labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
-stringData: {password: (the password)}
-type: Opaque
 ---
 # Service zk-servers
 apiVersion: v1
