@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Kubernetes.Tests.Security;
 using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Contract.Pods;
@@ -198,10 +199,12 @@ public sealed class SentinelJourney(Journey.State state) : Journey(state)
         var leaks = new LeakSearch(Project);
         Project.Set($"{Name}.tls", "{ plainText: true }");
         Project.Set($"{Name}.external", "{ type: LoadBalancer }");
-        Project.Set($"{Name}.passwordSecret", null);
-        Project.Set($"{Name}.previousPassword", await Project.SecretAsync("shop", "redis"));
+        var (path, previous) = ($"redis.{Name}.previousPassword", await Project.SecretAsync("shop", "redis"));
+        (await Project.RunAsync("config", "set", "--secret", "--path", path, previous)).Succeeded();
+        await leaks.RememberAsync();
         var password = leaks.NewPassword("an encrypted password");
-        (await Project.RunAsync("config", "set", "--secret", "--path", $"redis.{Name}.password", password)).Succeeded();
+        var patch = JsonSerializer.Serialize(new { stringData = new { redis = password } });
+        await Project.KubectlAsync("patch", "secret/shop", "--patch", patch);
 
         var up = (await Project.RunAsync("up", "--yes", "--skip-preview", "--refresh", "--diff")).Succeeded();
 

@@ -96,10 +96,13 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
         await Project.RedisAsync("sessions-alpha-0", "SET twice value");
         await Project.RedisAsync("sessions-alpha-1", "SET twice value");
         Project.Set($"{Pool}.shards", "6");
-        var refusal = (await Project.UpAsync()).Failed("RI3442 ", "\"twice\"");
+        var refusal = (await Project.UpAsync()).Failed("RI3442 ", "“twice”");
         Assert.Equal(4, (await Project.ListAsync("Pod", ShardLabel)).Count);
         Project.Set($"{Pool}.allowDataLoss", $"[{refusal.Consent}]");
-        (await Project.RunAsync("preview", "--fail-on", "data-loss")).Refused("up deletes the misplaced keys");
+        var report = Path.Combine(Project.Folder, "report.md");
+        (await Project.RunAsync("preview", "--fail-on", "data-loss", "--markdown", report))
+            .Refused("up deletes the misplaced keys");
+        Assert.Matches(@"(?s)\A(?!.*twice).*misplaced keys", await File.ReadAllTextAsync(report));
 
         await InterruptUpAsync("sessions-alpha-4", "sessions-alpha-5");
         (await Project.RunAsync("status")).Failed("RI4909 sessions");

@@ -80,7 +80,7 @@ public sealed class BalanceTests(ITestOutputHelper output)
 
         Assert.Equal(4096, Assert.IsType<RebalanceResult.Steps>(evenPlan).Plan.Slots);
         Assert.InRange(even.Sent.Count(sent => sent.Is("MEMORY")), 1, 2000);
-        Assert.Contains("The key huge is too large to balance", string.Join('\n', PlanText.Lines(skewedPlan)));
+        Assert.Contains("The key “huge” is too large to balance", string.Join('\n', PlanText.Lines(skewedPlan)));
         string[] reads = ["INFO", "CLUSTER", "MEMORY", "SCAN", "TYPE", "CONFIG", "FUNCTION", "DBSIZE", "MULTI", "EXEC"];
         Assert.All(skewed.Sent, sent => Assert.Contains(reads, name => sent.Is(name)));
     }

@@ -32,7 +32,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ChangeAsync(Small, s_noConsent));
 
         Assert.Equal("RI3442", refusal.Code);
-        Assert.Contains($"\"{outdated}\" on cache-0", refusal.Text);
+        Assert.Contains($"“{outdated}” on cache-0", refusal.Text);
         var consent = ConsentIn($"{refusal}");
         Assert.Equal(consent, ConsentIn(refused.Message));
         Assert.Equal(2, (await Servers.SendAsync(0, Token, "DBSIZE")).Integer);
