@@ -9,7 +9,7 @@ internal static class RedisUsers
     /// <param name="declared">The users. An entry for the default user only has rules, and is left out.</param>
     /// <param name="role">The role of each user among the component's children.</param>
     /// <param name="secret">The name and the labels of the Secret.</param>
-    /// <param name="known">A user without a password of its own gets those of the user with the same name here.</param>
+    /// <param name="known">A user without its own password shares the passwords of its namesake here.</param>
     public static SortedDictionary<string, UserPassword> DeclarePasswords(
         ComponentScope scope, IEnumerable<RedisUserArgs> declared, string role,
         (string Name, Dictionary<string, string> Labels) secret, IEnumerable<AclUser> known)

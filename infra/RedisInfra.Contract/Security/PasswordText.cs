@@ -28,9 +28,12 @@ public static class PasswordText
         return isTooShort ? $"it has only {Amounts.Count(value.Length, "character")} instead of {MinLength}" : null;
     }
 
-    /// <summary>The word of an ACL line that accepts this password: "#" and its SHA-256.</summary>
-    public static string ToAclWord(string password) =>
-        $"#{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(password)))}";
+    /// <summary>The SHA-256 of a password, as Redis writes it.</summary>
+    public static string Digest(string password) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(password)));
+
+    /// <summary>The word of an ACL line that accepts this password.</summary>
+    public static string ToAclWord(string password) => $"#{Digest(password)}";
 
     /// <summary>Whether a word of an ACL line lets clients log in.</summary>
     public static bool IsAclWord(string word) => word is ['#', ..] or NoPassword;

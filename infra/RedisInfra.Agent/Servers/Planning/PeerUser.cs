@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
+using static RedisInfra.Contract.Security.PasswordText;
 
 namespace RedisInfra.Agent.Servers.Planning;
 
@@ -27,7 +28,7 @@ public static class PeerUser
             return "";
 
         var ips = addresses.OfType<string>().Where(ip => ip != "");
-        var passwords = AdminDigests(access).SelectMany(admin => ips.Select(ip => $"#{Digest(Derive(admin, ip))}"));
+        var passwords = AdminDigests(access).SelectMany(admin => ips.Select(ip => ToAclWord(Derive(admin, ip))));
         return $"user {Name} reset on {string.Join(' ', passwords.Distinct().Append(rules))}";
     }
 
@@ -52,7 +53,4 @@ public static class PeerUser
 
     private static string Derive(string adminDigest, string ip) => Convert.ToHexStringLower(
         HMACSHA256.HashData(Encoding.ASCII.GetBytes(adminDigest), Encoding.ASCII.GetBytes($"{Name} {ip}")));
-
-    private static string Digest(string password) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(password)));
 }

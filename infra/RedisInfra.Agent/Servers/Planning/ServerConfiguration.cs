@@ -146,8 +146,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     }
 
     /// <summary>
-    /// The users that lose a password, or are switched off. Redis leaves their connections open, unlike those of a
-    /// deleted user, and doesn't know with which password a client has logged in.
+    /// The users that lose a password, or are switched off. Redis only closes the connections of a deleted user,
+    /// and doesn't know with which password a client has logged in.
     /// </summary>
     public IEnumerable<string> UsersThatLoseAPassword(ServerSetup now) =>
         from user in RulesByUser
