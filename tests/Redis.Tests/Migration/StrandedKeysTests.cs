@@ -41,7 +41,7 @@ public sealed class StrandedKeysTests : IAsyncLifetime
         var found = Assert.Single(refused.Diagnostics);
         Assert.Equal("RI3256", found.Code);
         Assert.Contains(Holder.Name, found.Where);
-        Assert.Contains($"1 key of slots {KeySlot.Compute(key)} that the slots' owners lack: {key}", found.Text);
+        Assert.Contains($"1 key of slots {KeySlot.Compute(key)} that the slots' owners lack: “{key}”", found.Text);
         var plan = await new Rebalancer(_cluster.Nodes, Even).PlanAsync(_cluster.Token);
         Assert.Equal($"{found}", $"{Assert.Single(Assert.IsType<RebalanceResult.Refused>(plan).Diagnostics)}");
         var failed = await Assert.ThrowsAsync<StoppedException>(

@@ -53,7 +53,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_old, _old);
 
         Assert.Equal((0, 2), (reports[0].MisplacedKeys, reports[1].MisplacedKeys));
-        Assert.Equal([lost, twice], reports[1].Samples.Order(StringComparer.Ordinal));
+        Assert.Equal([$"“{lost}”", $"“{twice}”"], reports[1].Samples.Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_desired, _old);
 
         Assert.Equal((1, 1), (reports[2].Keys, reports[2].MisplacedKeys));
-        Assert.Equal("left", Assert.Single(reports[2].Samples));
+        Assert.Equal("“left”", Assert.Single(reports[2].Samples));
     }
 
     /// <summary>What is planned is what is then at a wrong server, by servers and in all.</summary>
