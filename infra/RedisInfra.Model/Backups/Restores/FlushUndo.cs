@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Backups;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
@@ -11,9 +12,10 @@ public static class FlushUndo
     /// <summary>The number of a pod's shard; -1 if the pod isn't declared.</summary>
     public static int ShardOf(BackupSettings settings, string pod)
     {
-        // A single server has the name of its Service.
+        // A standalone server has the name of its Service.
+        var isStandalone = settings.Topology == BackupTopology.Standalone;
         var server = settings.Servers.FirstOrDefault(
-            server => settings.Servers.Count == 1 || server.Host.StartsWith($"{pod}.", StringComparison.Ordinal));
+            server => isStandalone || server.Host.StartsWith($"{pod}.", StringComparison.Ordinal));
         return settings.ShardNames().IndexOf(server?.Shard ?? "");
     }
 
