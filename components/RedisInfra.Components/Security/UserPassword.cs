@@ -37,7 +37,9 @@ internal sealed record UserPassword(Output<string> Current)
             return new(Output.CreateSecret(RedisAuth.Generated(scope, role))) { GeneratedRole = role };
 
         var existing = ExistingPassword.Declare(scope, role, source);
-        return new(Output.CreateSecret(existing.Current)) { Others = existing.Earlier, Source = source };
+        // Mocks of users' tests return no outputs.
+        var earlier = existing.Earlier.Apply(values => values ?? "");
+        return new(Output.CreateSecret(existing.Current)) { Others = earlier, Source = source };
     }
 
     /// <summary>Adds the argument PreviousPassword.</summary>
