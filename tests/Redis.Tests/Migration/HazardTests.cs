@@ -92,7 +92,7 @@ public sealed class HazardTests
         await cluster.MoveAsync(request);
 
         Assert.Contains("RI3259 1 key:", stopped.Message);
-        Assert.Contains($"afterwards: {deleted}", stopped.Message);
+        Assert.Contains($"afterwards: “{deleted}”", stopped.Message);
         Assert.Contains("IOERR", errors[0]);
         var owner = await cluster.OwnerAsync(KeySlot.Compute(tag));
         Assert.Equal("the latest", (await cluster.SendAsync(owner, "GET", written!)).Text);
