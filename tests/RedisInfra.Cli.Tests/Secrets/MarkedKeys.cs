@@ -19,7 +19,12 @@ internal static class MarkedKeys
             var keys = In(topology.Args().GetType(), topology.Word, valueOf) ?? [];
             keys["topology"] = topology.Word;
             if (topology.Word == "twemproxy")
+            {
                 keys["pools"] = new JsonObject { ["alpha"] = new JsonObject { ["port"] = 22121, ["shards"] = 1 } };
+                // twemproxy only knows the default user, whose password has its own key.
+                keys.Remove("users");
+            }
+
             return keys;
         });
 
