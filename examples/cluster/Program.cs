@@ -9,8 +9,11 @@ return await Deployment.RunAsync(() =>
     {
         Shards = config.RequireInt32("shards"),
         ReplicasPerShard = config.RequireInt32("replicasPerShard"),
-        Storage = new DataStorage.Claims { Size = config.Require("storage") },
-        Resources = new RedisResourcesArgs { Memory = config.Require("memory") },
+        Server =
+        {
+            Storage = new RedisStorage.Claims { Size = config.Require("storage") },
+            Resources = new RedisResourcesArgs { Memory = config.Require("memory") },
+        },
         // The outputs and the binding Secret are for this user, who can't run FLUSHALL or CONFIG.
         Users = [new RedisUserArgs { Name = "app" }],
         DefaultUser = false,

@@ -16,7 +16,7 @@ return await Deployment.RunAsync(() =>
         DefaultUser = false,
         // The applications are in another namespace.
         Clients = [new RedisClientArgs { Namespace = "default" }],
-        Monitoring = new MonitoringArgs(),
+        Monitoring = new RedisMonitoringArgs(),
         MetricsClients = [new RedisClientArgs { Namespace = "monitoring" }],
     });
 

@@ -6,8 +6,11 @@ return await Deployment.RunAsync(() =>
 {
     var queue = new RedisStandalone("queue", new RedisStandaloneArgs
     {
-        Storage = new DataStorage.Claims { Size = "5Gi" },
-        Persistence = RedisPersistence.Both(AofSync.Always),
+        Server =
+        {
+            Storage = new RedisStorage.Claims { Size = "5Gi" },
+            Persistence = RedisPersistence.Both(RedisAofSync.Always),
+        },
         // The application logs in with the Secret queue-binding-app, and can't run FLUSHALL or CONFIG.
         Users = [new RedisUserArgs { Name = "app" }],
     });

@@ -8,7 +8,7 @@ return await Deployment.RunAsync(() =>
     {
         Servers = 5,
         Placement = { Spread = RedisSpread.Required },
-        Storage = new DataStorage.Claims { Size = "10Gi" },
+        Storage = new RedisStorage.Claims { Size = "10Gi" },
     });
     return new Dictionary<string, object?> { ["connectionString"] = locks.ConnectionString };
 });

@@ -72,7 +72,7 @@ internal sealed class StackFile
         deployment.Fill(args);
         CheckIdleKeys(args, reader);
         deployment.Report(await topology.Check(name, args).AllAsync());
-        return new StackDeployment(name, topology, (ComponentArgs)args) { Protect = reader.Flag("protect") };
+        return new StackDeployment(name, topology, (RedisInfraArgs)args) { Protect = reader.Flag("protect") };
     }
 
     /// <summary>
@@ -117,7 +117,7 @@ internal sealed class StackFile
         }
 
         var monitoring = reader.Group("monitoring");
-        if (StackDeployment.Get(args, "Monitoring") is MonitoringArgs { Dashboard: false })
+        if (StackDeployment.Get(args, "Monitoring") is RedisMonitoringArgs { Dashboard: false })
         {
             Refuse(monitoring, "dashboardNamespace", "The dashboard is turned off.");
             Refuse(monitoring, "dashboardLabels", "The dashboard is turned off.");

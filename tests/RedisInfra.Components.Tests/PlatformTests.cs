@@ -59,8 +59,8 @@ public sealed class PlatformTests
     [Fact]
     public async Task Modules_ByName_AreFilesOfTheOfficialImage()
     {
-        var run = await ClusterRun.OfAsync(new RedisClusterArgs { Modules = [new("json")] });
-        var older = new RedisClusterArgs { Modules = [new("json")], Image = "redis:7.4.2" };
+        var run = await ClusterRun.OfAsync(new RedisClusterArgs { Server = { Modules = [new("json")] } });
+        var older = new RedisClusterArgs { Server = { Modules = [new("json")] }, Image = "redis:7.4.2" };
 
         Assert.Contains("loadmodule /usr/local/lib/redis/modules/rejson.so", ArgsChanges.Declared(run));
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() => ClusterRun.OfAsync(older));

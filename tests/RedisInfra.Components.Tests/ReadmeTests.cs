@@ -46,7 +46,7 @@ public sealed partial class ReadmeTests
         var orders = new RedisCluster("orders", new RedisClusterArgs
         {
             Shards = 3,
-            Storage = new DataStorage.Claims { Size = "2Gi" },
+            Server = { Storage = new RedisStorage.Claims { Size = "2Gi" } },
             Users = [new() { Name = "app" }], // Your application logs in with the Secret orders-binding-app.
         });
         return new Dictionary<string, object?> { ["endpoint"] = orders.Endpoint };

@@ -32,7 +32,7 @@ public sealed partial class ExampleStackTests
     {
         var deployment = Assert.Single(await Stack.ReadAsync(Stack.DeploymentsOf(TextOf(name))));
 
-        var args = Assert.IsAssignableFrom<ComponentArgs>(deployment.Args);
+        var args = Assert.IsAssignableFrom<RedisInfraArgs>(deployment.Args);
         Assert.Equal(name, await Inputs.KnownAsync(args.Namespace));
         Assert.True(args.CreateNamespace);
         Assert.DoesNotContain(".example", TextOf(name));

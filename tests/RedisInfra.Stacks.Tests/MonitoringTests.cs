@@ -39,7 +39,7 @@ public sealed class MonitoringTests
         Assert.Equal(
             ("watching", "grafana"),
             (await Inputs.KnownAsync(args.Namespace), await Inputs.KnownAsync(args.DashboardNamespace)));
-        Assert.Equal(TimeSpan.FromSeconds(15), await Inputs.KnownValueAsync(args.Interval));
+        Assert.Equal(TimeSpan.FromSeconds(15), args.Interval);
         Assert.Equal("release=prometheus", await Inputs.KnownAsync<string>(Inputs.Text(args.Labels)));
         Assert.Equal("dashboards=1", await Inputs.KnownAsync<string>(Inputs.Text(args.DashboardLabels)));
     }
@@ -52,6 +52,6 @@ public sealed class MonitoringTests
         Assert.Equal("registry.example/e:1", await Inputs.KnownAsync(args!.Image));
     }
 
-    private static async Task<MonitoringArgs?> Args(string redis, string? images = null) =>
-        (MonitoringArgs?)StackDeployment.Get(Assert.Single(await Stack.ReadAsync(redis, images)).Args, "Monitoring");
+    private static async Task<RedisMonitoringArgs?> Args(string redis, string? images = null) =>
+        (RedisMonitoringArgs?)StackDeployment.Get(Assert.Single(await Stack.ReadAsync(redis, images)).Args, "Monitoring");
 }

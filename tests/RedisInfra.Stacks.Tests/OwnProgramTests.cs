@@ -139,7 +139,7 @@ public sealed class OwnProgramTests
     }
 
     private static void Declare(
-        string topology, KubernetesAccessArgs? access = null, ComponentResourceOptions? options = null)
+        string topology, RedisKubernetesArgs? access = null, ComponentResourceOptions? options = null)
     {
         access ??= new();
         _ = topology switch

@@ -35,8 +35,8 @@ public sealed class SentinelTests
         Assert.Equal(RedisServiceType.NodePort, args.Proxy.ReadService.Type);
         Assert.NotNull(args.SentinelService.DeclaredAnnotations);
         Assert.Equal(RedisSpread.Required, args.Placement.Spread);
-        Assert.IsType<DataStorage.Ephemeral>(args.Storage);
-        Assert.Equivalent(RedisPersistence.None, args.Persistence, strict: true);
+        Assert.IsType<RedisStorage.Ephemeral>(args.Server.Storage);
+        Assert.Equivalent(RedisPersistence.None, args.Server.Persistence, strict: true);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class SentinelTests
     {
         var args = await Stack.ScenarioAsync<RedisSentinelArgs>("sentinel-in-memory");
 
-        Assert.IsType<DataStorage.Ephemeral>(args.Storage);
+        Assert.IsType<RedisStorage.Ephemeral>(args.Server.Storage);
         Assert.All(
             new[] { args.Proxy!.WriteService, args.Proxy.ReadService, args.SentinelService },
             service => Assert.Equal(RedisInternalLoadBalancer.AwsCloudProvider, service.InternalLoadBalancer));

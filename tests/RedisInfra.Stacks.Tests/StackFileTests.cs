@@ -14,7 +14,7 @@ public sealed class StackFileTests
 
         Assert.Equal((4, 1), (args.Shards, args.ReplicasPerShard));
         Assert.Equal("1Gi", await SizeAsync(args));
-        Assert.Equivalent(new RedisPersistence(), args.Persistence, strict: true);
+        Assert.Equivalent(new RedisPersistence(), args.Server.Persistence, strict: true);
         // An object owns what is declared, even when it is empty.
         Assert.Null(args.DeclaredImagePullSecrets);
         Assert.Null(args.Service.DeclaredAnnotations);
@@ -29,26 +29,26 @@ public sealed class StackFileTests
         Assert.Equal((4, 2), (args.Shards, args.ReplicasPerShard));
         Assert.Equal((RedisWorkload.Single, RedisSpread.Required), (args.Workload, args.Placement.Spread));
         Assert.Equal("20Gi", await SizeAsync(args));
-        var claims = Assert.IsType<DataStorage.Claims>(args.Storage);
+        var claims = Assert.IsType<RedisStorage.Claims>(args.Server.Storage);
         Assert.Equal(
             ("fast", RedisRetentionPolicy.Delete),
             (await Inputs.KnownAsync(claims.StorageClass), claims.RetentionPolicy));
-        Assert.Equal((AofSync.Always, false), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
+        Assert.Equal((RedisAofSync.Always, false), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(("1Gi", 60, RedisMaxMemoryPolicy.AllKeysLru),
-            (await Inputs.KnownAsync(args.Resources.Memory), await Inputs.KnownValueAsync(args.MaxMemoryPercent),
-                args.MaxMemoryPolicy));
+            (await Inputs.KnownAsync(args.Server.Resources.Memory), args.Server.MaxMemoryPercent,
+                args.Server.MaxMemoryPolicy));
         Assert.Equal(
             ("250m", "2"),
-            (await Inputs.KnownAsync(args.Resources.Cpu), await Inputs.KnownAsync(args.Resources.CpuLimit)));
+            (await Inputs.KnownAsync(args.Server.Resources.Cpu), await Inputs.KnownAsync(args.Server.Resources.CpuLimit)));
         Assert.Equal("a-password-of-some-length", await Inputs.KnownAsync(args.Password));
         Assert.Equal(
             (RedisServiceType.NodePort, 30379),
-            (args.Service.Type, await Inputs.KnownValueAsync(args.Service.NodePort)));
+            (args.Service.Type, args.Service.NodePort));
         Assert.NotNull(args.Service.DeclaredAnnotations);
-        Assert.Contains("slowlog-max-len=256", await Inputs.KnownAsync<string>(Inputs.Text(args.Config)));
+        Assert.Contains("slowlog-max-len=256", await Inputs.KnownAsync<string>(Inputs.Text(args.Server.Config)));
         Assert.Equal([false, true], args.Clients.Select(client => client.Namespace is not null));
         Assert.Equal("10.0.0.0/8", await Inputs.KnownAsync(Assert.Single(args.MetricsClients).Cidr));
-        Assert.Equal(TimeSpan.FromSeconds(15), await Inputs.KnownValueAsync(args.NodeTimeout));
+        Assert.Equal(TimeSpan.FromSeconds(15), args.NodeTimeout);
         Assert.Equal(
             ("data", "registry.example/redis:7.2.5"),
             (await Inputs.KnownAsync(args.Namespace), await Inputs.KnownAsync(args.Image)));
@@ -64,7 +64,7 @@ public sealed class StackFileTests
             (args.ImagePullPolicy, await Inputs.KnownAsync(args.Pod.PriorityClass)));
         Assert.Equal(
             (1001, 1002),
-            (await Inputs.KnownValueAsync(args.Pod.UserId), await Inputs.KnownValueAsync(args.Pod.GroupId)));
+            (args.Pod.UserId, args.Pod.GroupId));
         Assert.NotNull(args.Pod.DeclaredNodeSelector);
     }
 
@@ -155,10 +155,10 @@ public sealed class StackFileTests
         Assert.Equal(
             (3, 1, RedisWorkload.PerShard, RedisSpread.Preferred),
             (args.Shards, args.ReplicasPerShard, args.Workload, args.Placement.Spread));
-        Assert.True(Assert.IsType<DataStorage.Nfs>(args.Storage).ExportPerMember);
-        Assert.Equal(AofSync.EverySecond, args.Persistence.AppendOnly);
+        Assert.True(Assert.IsType<RedisStorage.Nfs>(args.Server.Storage).ExportPerMember);
+        Assert.Equal(RedisAofSync.EverySecond, args.Server.Persistence.AppendOnly);
     }
 
     private static Task<string?> SizeAsync(RedisClusterArgs args) =>
-        Inputs.KnownAsync(VolumeBuilder.SizeOf(args.Storage));
+        Inputs.KnownAsync(VolumeBuilder.SizeOf(args.Server.Storage));
 }

@@ -10,21 +10,21 @@ public sealed class StandaloneTests
         var args = await Args(Stack.TextOf("standalone-every-key"));
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
-        Assert.IsType<DataStorage.Claims>(args.Storage);
-        Assert.Equal((AofSync.BySystem, true), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
+        Assert.IsType<RedisStorage.Claims>(args.Server.Storage);
+        Assert.Equal((RedisAofSync.BySystem, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(
             [
                 new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1),
                 new RedisSnapshotRule(TimeSpan.FromSeconds(30), 500),
             ],
-            args.Persistence.SnapshotRules.AsEnumerable());
+            args.Server.Persistence.SnapshotRules.AsEnumerable());
         Assert.Equal(RedisServiceType.LoadBalancer, args.Service.Type);
         Assert.NotNull(args.Service.ClientAffinity);
         Assert.Equal(RedisIpFamilyPolicy.PreferDualStack, args.Service.IpFamilyPolicy);
         Assert.Equal(
-            [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Modules);
+            [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Server.Modules);
         Assert.NotNull(args.Password);
-        Assert.NotNull(args.MaxMemoryPercent);
+        Assert.NotNull(args.Server.MaxMemoryPercent);
         Assert.Equal("dedicated", await Inputs.KnownAsync(Assert.Single(args.Pod.Tolerations).Key));
     }
 
@@ -34,21 +34,21 @@ public sealed class StandaloneTests
         var args = await Args("""{ "a": { "topology": "standalone" } }""");
 
         Assert.Equal(RedisStandaloneWorkload.StatefulSet, args.Workload);
-        Assert.Equivalent(new RedisPersistence(), args.Persistence, strict: true);
+        Assert.Equivalent(new RedisPersistence(), args.Server.Persistence, strict: true);
         Assert.Null(args.Service.ClientAffinity);
     }
 
     [Theory]
-    [InlineData("""{ "appendOnly": "off", "snapshots": false }""", AofSync.Off, false)]
-    [InlineData("""{ "appendOnly": "off" }""", AofSync.Off, true)]
-    [InlineData("""{ "appendOnly": "always", "snapshots": false }""", AofSync.Always, false)]
-    [InlineData("""{ "appendOnly": "system" }""", AofSync.BySystem, false)]
-    [InlineData("""{ "snapshots": [{ "after": "15m", "changes": 1 }] }""", AofSync.EverySecond, true)]
-    public async Task Read_Persistence_IsTheOneThatIsSaid(string text, AofSync sync, bool hasSnapshots)
+    [InlineData("""{ "appendOnly": "off", "snapshots": false }""", RedisAofSync.Off, false)]
+    [InlineData("""{ "appendOnly": "off" }""", RedisAofSync.Off, true)]
+    [InlineData("""{ "appendOnly": "always", "snapshots": false }""", RedisAofSync.Always, false)]
+    [InlineData("""{ "appendOnly": "system" }""", RedisAofSync.BySystem, false)]
+    [InlineData("""{ "snapshots": [{ "after": "15m", "changes": 1 }] }""", RedisAofSync.EverySecond, true)]
+    public async Task Read_Persistence_IsTheOneThatIsSaid(string text, RedisAofSync sync, bool hasSnapshots)
     {
         var args = await Args($$"""{ "a": { "topology": "standalone", "persistence": {{text}} } }""");
 
-        Assert.Equal((sync, hasSnapshots), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
+        Assert.Equal((sync, hasSnapshots), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
     }
 
     /// <summary>The example is what the scenario says.</summary>
@@ -58,8 +58,8 @@ public sealed class StandaloneTests
         var args = await Stack.ScenarioAsync<RedisStandaloneArgs>("standalone-on-nfs");
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
-        Assert.IsType<DataStorage.Nfs>(args.Storage);
-        Assert.Equal((AofSync.EverySecond, true), (args.Persistence.AppendOnly, args.Persistence.Snapshots));
+        Assert.IsType<RedisStorage.Nfs>(args.Server.Storage);
+        Assert.Equal((RedisAofSync.EverySecond, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(RedisServiceType.NodePort, args.Service.Type);
     }
 

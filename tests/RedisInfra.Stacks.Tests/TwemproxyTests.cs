@@ -23,8 +23,8 @@ public sealed class TwemproxyTests
         Assert.Equal(2, carts.Weights[1]);
         Assert.True(carts.Preconnect);
         Assert.Equal(TwemproxyRingChange.Remap, carts.OnRingChange);
-        Assert.IsType<DataStorage.Nfs>(carts.Storage);
-        Assert.Equal((AofSync.Always, false), (carts.Persistence.AppendOnly, carts.Persistence.Snapshots));
+        Assert.IsType<RedisStorage.Nfs>(carts.Server.Storage);
+        Assert.Equal((RedisAofSync.Always, false), (carts.Server.Persistence.AppendOnly, carts.Server.Persistence.Snapshots));
         Assert.Equal((22122, null, null), (pages.Port, pages.HashTag, pages.Timeout));
         Assert.Equal((5, TimeSpan.FromSeconds(10)), (pages.EjectAfterFailures, pages.EjectFor));
     }
@@ -65,7 +65,7 @@ public sealed class TwemproxyTests
             (pool.Shards, pool.Hash, pool.Distribution, pool.HashTag, pool.Timeout!.Value.TotalMilliseconds));
         Assert.Null(pool.EjectAfterFailures);
         Assert.Equal(2, args.Proxy.Replicas);
-        Assert.IsType<DataStorage.Nfs>(pool.Storage);
+        Assert.IsType<RedisStorage.Nfs>(pool.Server.Storage);
     }
 
     private static Task<TwemproxyPoolArgs> Args(string redis) =>

@@ -10,8 +10,8 @@ public sealed class ZookeeperTests
         var args = await Args(Stack.TextOf("zookeeper-every-key"));
 
         Assert.Equal((5, true), (args.Servers, args.Metrics));
-        Assert.IsType<DataStorage.Claims>(args.Storage);
-        Assert.NotNull(Assert.IsType<DataStorage.Claims>(args.LogStorage).StorageClass);
+        Assert.IsType<RedisStorage.Claims>(args.Storage);
+        Assert.NotNull(Assert.IsType<RedisStorage.Claims>(args.LogStorage).StorageClass);
         Assert.Equal((RedisSpread.Required, RedisServiceType.LoadBalancer), (args.Placement.Spread, args.Service.Type));
         Assert.Equal(RedisServiceType.NodePort, args.ServerServices);
         Assert.Equal([32181, 32182, 32183, 32184, 32185], args.ServerNodePorts);
@@ -40,7 +40,7 @@ public sealed class ZookeeperTests
         var args = await Stack.ScenarioAsync<ZookeeperEnsembleArgs>("zookeeper-on-nfs");
 
         Assert.Equal(3, args.Servers);
-        Assert.IsType<DataStorage.Nfs>(args.Storage);
+        Assert.IsType<RedisStorage.Nfs>(args.Storage);
         Assert.Equal(RedisServiceType.NodePort, args.ServerServices);
         Assert.Equal([30081, 30082, 30083], args.ServerNodePorts);
     }

@@ -12,7 +12,7 @@ namespace RedisInfra.Components;
 /// servers, so the CronJobs always describe the last update that has succeeded.
 /// </summary>
 internal sealed class BackupJobs(
-    RedisScope scope, RedisBackupArgs args, BackupPod pod, IReadOnlyList<BackupSource> sources)
+    TopologyScope scope, RedisBackupArgs args, BackupPod pod, IReadOnlyList<BackupSource> sources)
 {
     private const int DigestLength = 8;
 
@@ -23,7 +23,7 @@ internal sealed class BackupJobs(
     /// NetworkPolicies must have been declared.
     /// </summary>
     /// <returns>The backups; null if none are declared.</returns>
-    public static BackupJobs? DeclareChecks(RedisScope scope, params IReadOnlyList<BackupSource> sources)
+    public static BackupJobs? DeclareChecks(TopologyScope scope, params IReadOnlyList<BackupSource> sources)
     {
         // A pool does all this for its shards.
         if (scope.IsNested)
@@ -72,7 +72,7 @@ internal sealed class BackupJobs(
         }
     }
 
-    private static Output<string> FolderOf(RedisScope scope, BackupSource source) =>
+    private static Output<string> FolderOf(TopologyScope scope, BackupSource source) =>
         (scope.Args.Backups?.To.Folder ?? scope.Name).Apply(path => path + source.Suffix);
 
     /// <summary>The Jobs of the CronJobs depend on the outputs of the check, which a preview may not know.</summary>
@@ -85,7 +85,7 @@ internal sealed class BackupJobs(
 
     /// <summary>Adds the deadline and the disk space that a command needs if all servers are full.</summary>
     private Output<BackupSettings> WithSize(Output<BackupSettings> settings, BackupSource source, string command) =>
-        Output.Tuple(settings, pod.Limits, source.Server.EffectiveResources.Memory.ToOutput()).Apply(values =>
+        Output.Tuple(settings, pod.Limits, source.Server.Args.EffectiveResources.Memory.ToOutput()).Apply(values =>
         {
             var (known, limits, serverMemory) = values;
             var memory = serverMemory.Bytes * known.CountShards();
@@ -94,7 +94,7 @@ internal sealed class BackupJobs(
         });
 
     private FinalBackup FinalBackupOf(BackupSource source) =>
-        new(scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.Server.LosesDataWhenDeleted);
+        new(scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.Server.Args.LosesDataWhenDeleted);
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {
@@ -133,7 +133,7 @@ internal sealed class BackupJobs(
                 Limits = values.Item4,
                 TestMemory = values.Item5,
                 BeforeChanges = args.BeforeChanges,
-                AllowDataLoss = Inputs.Joined(source.Server.AllowDataLoss),
+                AllowDataLoss = source.Server.Args.AllowedLosses,
             });
         var check = new BackupCheck.Args(spec)
         {

@@ -179,7 +179,7 @@ internal sealed class BackupPod
     /// </summary>
     private Output<string> DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
     {
-        var export = new DataStorage.Nfs { Server = nfs.Server, Path = nfs.Path };
+        var export = new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path };
         var pvc = NfsExport.Location(export).Apply(location => $"{Name}-{Naming.Digest(location, DigestLength)}");
         NfsExport.Create(_scope, export, NfsPair.Shared($"{prefix}-export-", pvc, Labels));
         return pvc;
@@ -239,7 +239,7 @@ internal sealed class BackupPod
     private ContainerArgs TemporaryServer(BackupSource source, string command)
     {
         var resources =
-            command == BackupLayout.PlanCommand ? _args.EffectiveResources : source.Server.EffectiveResources;
+            command == BackupLayout.PlanCommand ? _args.EffectiveResources : source.Server.Args.EffectiveResources;
         if (command == BackupLayout.TestCommand)
         {
             var memory = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TemporaryServer);
@@ -254,7 +254,7 @@ internal sealed class BackupPod
     /// <summary>The server into which a test restores. It has the limits of the deployment's servers.</summary>
     private ContainerArgs TestServer(BackupSource source)
     {
-        var declared = source.Server.EffectiveResources;
+        var declared = source.Server.Args.EffectiveResources;
         var server = Sidecar(BackupLayout.TestServer, _scope.Args.Engine.Program(), _scope.Args.Image, declared);
         var arguments = BackupLayout.TestServerArguments(RestoreTestSpec.DefaultPort, source.Topology);
         server.Args = Output.Tuple(source.LoadArguments, _scope.Args.Image.Apply(PlainBusArguments))
@@ -314,7 +314,7 @@ internal sealed class BackupPod
         if (_args.ScratchSize is null || command is BackupLayout.PlanCommand or BackupLayout.HoldCommand)
         {
             var limit = QuantityOf(size.Apply(known => known.DiskLimit));
-            return VolumeBuilder.Folder(ScratchVolume, new DataStorage.Ephemeral { SizeLimit = limit });
+            return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral { SizeLimit = limit });
         }
 
         var pvc = new PersistentVolumeClaimTemplateArgs

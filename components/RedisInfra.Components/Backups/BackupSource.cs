@@ -63,18 +63,18 @@ internal sealed record BackupSource(
     }
 
     /// <summary>
-    /// A digest of AllowDataLoss; empty if AllowDataLoss isn't set. The digest includes the configuration: a code
-    /// allows only one change, but with "always", each new configuration may lose data.
+    /// A digest of the consent to losses; empty if there is none. The digest includes the configuration: a code
+    /// allows only one change, but in a cache, each new configuration may lose data.
     /// </summary>
     private static Output<string> ConsentOf(RedisScope scope, IRedisServer server)
     {
-        if (server.AllowDataLoss is [])
+        if (server.Args.AllowedLosses is null)
             return Output.Create("");
         return ServerConfig.ValuesOf(scope.Namespace, server)
-            .Apply(values => ServerConfig.Render(server.Storage, server.Persistence, values))
-            .Apply(config => Naming.Digest(Inputs.Joined(server.AllowDataLoss) + config, DigestLength));
+            .Apply(values => ServerConfig.Render(server.Args.Storage, server.Args.Persistence, values))
+            .Apply(config => Naming.Digest(server.Args.AllowedLosses + config, DigestLength));
     }
 
     private IEnumerable<string> ModuleArguments() =>
-        Server.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());
+        Server.Args.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());
 }

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// The storage of backups: <see cref="S3"/>, <see cref="Gcs"/>, <see cref="Azure"/>, <see cref="Claim"/> or
 /// <see cref="Nfs"/>. It must exist, and RedisInfra never deletes it.
 /// </summary>
-public abstract record RedisBackupTarget
+public abstract class RedisBackupTarget
 {
     private RedisBackupTarget()
     {
@@ -21,7 +21,7 @@ public abstract record RedisBackupTarget
     public Input<string>? Folder { get; init; }
 
     /// <summary>A bucket of Amazon S3, or of a server that is compatible with it.</summary>
-    public sealed record S3 : RedisBackupTarget
+    public sealed class S3 : RedisBackupTarget
     {
         /// <summary>The bucket.</summary>
         /// <value>Its name.</value>
@@ -50,7 +50,7 @@ public abstract record RedisBackupTarget
     }
 
     /// <summary>A bucket of Google Cloud Storage.</summary>
-    public sealed record Gcs : RedisBackupTarget
+    public sealed class Gcs : RedisBackupTarget
     {
         /// <summary>The bucket.</summary>
         /// <value>Its name.</value>
@@ -64,7 +64,7 @@ public abstract record RedisBackupTarget
     }
 
     /// <summary>A container of Azure Blob Storage.</summary>
-    public sealed record Azure : RedisBackupTarget
+    public sealed class Azure : RedisBackupTarget
     {
         /// <summary>The storage account.</summary>
         /// <value>Its name.</value>
@@ -83,7 +83,7 @@ public abstract record RedisBackupTarget
     }
 
     /// <summary>A PersistentVolumeClaim of your own. It is lost together with the Kubernetes cluster.</summary>
-    public sealed record Claim : RedisBackupTarget
+    public sealed class Claim : RedisBackupTarget
     {
         /// <summary>The PVC, in the namespace of the deployment.</summary>
         /// <value>Its name.</value>
@@ -92,7 +92,7 @@ public abstract record RedisBackupTarget
     }
 
     /// <summary>An export of an NFS server, to which the pods' user (999) can write.</summary>
-    public sealed record Nfs : RedisBackupTarget
+    public sealed class Nfs : RedisBackupTarget
     {
         /// <summary>The NFS server.</summary>
         /// <value>A host name or address.</value>

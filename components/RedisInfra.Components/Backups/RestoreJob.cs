@@ -50,7 +50,7 @@ internal sealed class RestoreJob
     /// <returns>The restore; null if none is declared.</returns>
     public static RestoreJob? DeclareCheck(RedisScope scope, BackupSource source)
     {
-        if (source.Server.Restore is not { } args)
+        if (source.Server.Args.Restore is not { } args)
             return null;
 
         var restore = new RestoreJob(scope, args, source);

@@ -15,7 +15,7 @@ internal static class RestoreRules
 
     public static void Check(IRedisServer server, string name, Violations violations)
     {
-        if (server.Restore is not { } args)
+        if (server.Args.Restore is not { } args)
             return;
         var field = $"{server.Prefix}Restore";
         Source(field, args, violations);

@@ -19,7 +19,7 @@ internal static class RestoreSettings
         RedisScope scope, BackupSource source, BackupPod pod, Input<string> folder) =>
         Output.Tuple(pod.SettingsOf(source, folder), RequestOf(scope, source)).Apply(pair => pair.Item1 with
         {
-            Restore = pair.Item2 with { HasSaveRules = source.Server.Persistence.Snapshots, Ring = source.RingLines },
+            Restore = pair.Item2 with { HasSaveRules = source.Server.Args.Persistence.Snapshots, Ring = source.RingLines },
         });
 
     /// <summary>The request of a restore into these servers, without a backup or files.</summary>
@@ -37,11 +37,11 @@ internal static class RestoreSettings
                 {
                     MaxMemory = config.Budget.Data,
                     MemoryLimit = config.Memory.Bytes,
-                    HasAof = server.Persistence.AppendOnly != AofSync.Off,
+                    HasAof = server.Args.Persistence.AppendOnly != RedisAofSync.Off,
                     Backlog = hasReplicas ? backlog : 0,
-                    Policy = server.MaxMemoryPolicy.Word(),
+                    Policy = server.Args.MaxMemoryPolicy.Word(),
                     Config = Render(config, directives),
-                    AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
+                    AllowDataLoss = server.Args.AllowedLosses ?? "",
                     Databases = config.DatabasesIn(source.Topology),
                 };
             });

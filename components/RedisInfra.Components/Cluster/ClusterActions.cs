@@ -22,10 +22,10 @@ internal static class ClusterActions
 
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {
-        var timeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds);
+        var timeoutMs = (int)scope.Args.NodeTimeout.TotalMilliseconds;
         var spreadsMasters = scope.Args.Placement.SpreadMasters && scope.Args.ReplicasPerShard > 0;
-        var spec = Output.Tuple(PlacedSpec(scope, members.Drain), timeoutMs)
-            .Apply(values => values.Item1 with { NodeTimeoutMs = values.Item2, SpreadsMasters = spreadsMasters });
+        var spec = PlacedSpec(scope, members.Drain)
+            .Apply(placed => placed with { NodeTimeoutMs = timeoutMs, SpreadsMasters = spreadsMasters });
         var args = scope.TopologyArgsFor(spec, scope.Data);
         args.Workloads = ServerSet.Digests(members.Sets);
         var options = scope.Child([members.Headless, members.Rollout, .. dependsOn]);

@@ -12,10 +12,10 @@ internal static class ClusterPreflight
         var layout = scope.Layout;
         var preflight = new PreflightBuilder(scope, args.Image, args.Monitoring, options);
         preflight.AddService("Service", args.Service, scope.Name);
+        if (args.External is { } external)
+            preflight.AddService("External", external.ServiceWith(families: null), scope.ObjectName("external"));
         AddExternalNodePorts(preflight, scope);
-        preflight.AddStorage("", args.Storage);
-        preflight.Nfs.AddStorage(
-            "", args.Storage, layout.Members.Select(member => member.Pod), args.EffectiveResources);
+        preflight.AddStorage(args, layout.Members.Select(member => member.Pod));
 
         foreach (var workload in layout.Workloads)
             preflight.AddStatefulSet(workload.Name, workload.Replicas);

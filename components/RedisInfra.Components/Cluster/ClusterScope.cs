@@ -3,7 +3,7 @@ using RedisInfra.Contract.Backups.Format;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of a Redis Cluster's objects need.</summary>
-internal sealed class ClusterScope(RedisClusterArgs args, ComponentTarget target) : RedisScope(target)
+internal sealed class ClusterScope(RedisClusterArgs args, ComponentTarget target) : TopologyScope(target)
 {
     public override RedisClusterArgs Args => args;
 
@@ -23,7 +23,7 @@ internal sealed class ClusterScope(RedisClusterArgs args, ComponentTarget target
         };
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Args.Storage, Labels.Create(Name, Labels.NodeComponent));
+    public ServerVolume Data => new(Args.Server.Storage, Labels.Create(Name, Labels.NodeComponent));
 
     /// <summary>
     /// The placement of members. Members of the same shard are kept apart first, and then all members, which spreads

@@ -70,7 +70,7 @@ internal sealed record ClusterWorkloads(IReadOnlyList<ServerSet> Sets, Drain Dra
         return new ServerSet(scope, workload.Role, workload.Name, selector, pods, template)
         {
             Volumes = [scope.Data],
-            Persists = !scope.Args.Persistence.IsNone,
+            Persists = !scope.Args.Server.Persistence.IsNone,
             HasReplicas = scope.Args.ReplicasPerShard > 0,
         };
     }

@@ -14,7 +14,7 @@ public sealed class RedisCluster : RedisComponent
 
     /// <summary>Declares the cluster.</summary>
     /// <param name="name">
-    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// The Pulumi name, and the default of <see cref="RedisInfraArgs.Name"/>. It must be unique in the stack, so derive
     /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
     /// </param>
     /// <param name="args">The settings.</param>

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="RedisCluster"/>.</summary>
-public sealed class RedisClusterArgs : RedisServerArgs
+public sealed class RedisClusterArgs : RedisServerTopologyArgs
 {
     /// <summary>The number of masters, among which the 16384 slots are distributed.</summary>
     /// <value>3 or more, because fewer can't elect a new master; 3 unless set. At most 1000 members in total.</value>
@@ -45,7 +45,7 @@ public sealed class RedisClusterArgs : RedisServerArgs
     /// <summary>The time without an answer after which a member counts as failed (cluster-node-timeout).</summary>
     /// <value>1 s to 60 s; 15 s unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public Input<TimeSpan> NodeTimeout { get; set; } = RedisClusterDefaults.NodeTimeout;
+    public TimeSpan NodeTimeout { get; set; } = RedisClusterDefaults.NodeTimeout;
 
     /// <summary>The Service for clients.</summary>
     /// <value>ClusterIP unless set.</value>

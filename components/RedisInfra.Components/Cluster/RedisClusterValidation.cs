@@ -17,9 +17,9 @@ internal static class RedisClusterValidation
         ValueRules.ComponentName(
             name, RedisClusterLayout.LongestWorkloadName(name, args.Shards, args.Workload), violations);
         CheckCounts(args, violations);
-        violations.Check(args.NodeTimeout, timeout => violations.RequireRange(
-            "NodeTimeout", timeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
-            "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long."));
+        violations.RequireRange(
+            "NodeTimeout", args.NodeTimeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
+            "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long.");
         ServerRules.Check(args, name, BackupTopology.Cluster, violations);
         CheckMinReplicas(args, violations);
         CheckMaxUnavailable(args, violations);
@@ -33,10 +33,10 @@ internal static class RedisClusterValidation
     public static Violations Warn(string resourceName, RedisClusterArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (args is { Storage: DataStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
+        if (args is { Server.Storage: RedisStorage.Ephemeral, ReplicasPerShard: 0, Server.Persistence.IsNone: false })
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",
+                ArgumentErrors.DataOnlyInPods, "Server.Storage", "The storage is ephemeral, and the shards have no replicas.",
                 "The keys of a shard are lost with its only pod.", "Set `ReplicasPerShard` to 1 or more, or use PVCs.");
         }
 

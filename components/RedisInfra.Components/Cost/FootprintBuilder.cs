@@ -30,7 +30,7 @@ internal sealed class FootprintBuilder
     {
         foreach (var volume in sets[0].Volumes)
         {
-            if (volume.Storage is not DataStorage.Claims storage)
+            if (volume.Storage is not RedisStorage.Claims storage)
                 continue;
             var data = new DataVolume(volume.Name) { SharedClaim = volume.SharedPvc };
             var names = sets.SelectMany(set => set.Pods).Select(data.PvcNameOf);

@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>The defaults and limits of <see cref="MonitoringArgs"/>.</summary>
+/// <summary>The defaults and limits of <see cref="RedisMonitoringArgs"/>.</summary>
 internal static class MonitoringDefaults
 {
     /// <summary>The port of exporters: the default of redis_exporter.</summary>

@@ -1,11 +1,11 @@
 namespace RedisInfra.Components;
 
-/// <summary>The rules for <see cref="MonitoringArgs"/>.</summary>
+/// <summary>The rules for <see cref="RedisMonitoringArgs"/>.</summary>
 internal static class MonitoringRules
 {
     /// <param name="args">The arguments; null if monitoring isn't declared.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(MonitoringArgs? args, Violations violations)
+    public static void Check(RedisMonitoringArgs? args, Violations violations)
     {
         if (args is null)
             return;
@@ -16,9 +16,9 @@ internal static class MonitoringRules
         violations.Check(args.Namespace, value => ValueRules.Namespace("Monitoring.Namespace", value, violations));
         violations.Check(
             args.DashboardNamespace, value => ValueRules.Namespace("Monitoring.DashboardNamespace", value, violations));
-        violations.Check(args.Interval, interval => violations.RequireWholeSeconds(
-            "Monitoring.Interval", interval, MonitoringDefaults.MinInterval, MonitoringDefaults.MaxInterval,
-            "Each scrape loads the servers, and alerts need two values in 5 min."));
+        violations.RequireWholeSeconds(
+            "Monitoring.Interval", args.Interval, MonitoringDefaults.MinInterval, MonitoringDefaults.MaxInterval,
+            "Each scrape loads the servers, and alerts need two values in 5 min.");
         violations.Check(args.Labels, labels => ValueRules.Labels("Monitoring.Labels", labels, violations));
         violations.Check(
             args.DashboardLabels, labels => ValueRules.Labels("Monitoring.DashboardLabels", labels, violations));

@@ -28,9 +28,9 @@ internal sealed record MonitoringSpec(
         RedisScope scope, IRedisServer server, IReadOnlyList<string> pods, bool isCluster)
     {
         var monitored = new MonitoredServers(
-            pods.Count, isCluster, server.HasReplicas, IsPersistent: !server.Persistence.IsNone);
+            pods.Count, isCluster, server.HasReplicas, IsPersistent: !server.Args.Persistence.IsNone);
         return Servers(scope.Name, monitored, Exporter.Route(scope, pods, scope.Domain))
-            .WithVolumes(MonitoringWatch.DataPvcs(server.Storage, pods));
+            .WithVolumes(MonitoringWatch.DataPvcs(server.Args.Storage, pods));
     }
 
     /// <summary>Adds the metrics, alerts and panels of other pods of the same component.</summary>

@@ -12,15 +12,15 @@ namespace RedisInfra.Components;
 internal static class MonitoringWatch
 {
     /// <summary>The PVCs that a StatefulSet creates for the data of its pods; none for other storage.</summary>
-    public static IReadOnlyList<string> DataPvcs(DataStorage storage, IEnumerable<string> pods) =>
-        storage is DataStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
+    public static IReadOnlyList<string> DataPvcs(RedisStorage storage, IEnumerable<string> pods) =>
+        storage is RedisStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared monitoring; null to declare nothing.</param>
     /// <param name="watched">The metrics, alerts and panels.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
-        ComponentScope scope, MonitoringArgs? args, MonitoringSpec watched, params Resource[] dependsOn)
+        ComponentScope scope, RedisMonitoringArgs? args, MonitoringSpec watched, params Resource[] dependsOn)
     {
         if (args is null)
             return;
@@ -31,7 +31,7 @@ internal static class MonitoringWatch
             Exporter.Declare(redisScope, watched);
             if (redisScope.BackupMonitoring is { } backups)
                 watched = watched.And(backups);
-            if (redisScope.Args.Tls?.Issuer is not null)
+            if (scope.Args is RedisTopologyArgs { Tls.Issuer: not null })
                 watched = watched.WithCertificate(ServerTls.IssuedName(scope));
         }
 
@@ -47,7 +47,7 @@ internal static class MonitoringWatch
 
     /// <summary>A ServiceMonitor for each source of metrics, and the PrometheusRule.</summary>
     private static Output<ImmutableArray<JsonObject>> Manifests(
-        ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
+        ComponentScope scope, RedisMonitoringArgs args, MonitoringSpec watched)
     {
         var owner = Output.Tuple(scope.Namespace, NamespaceFor(scope, args.Namespace), args.Labels.ToOutput())
             .Apply(values => new MonitoringOwner(
@@ -55,8 +55,8 @@ internal static class MonitoringWatch
                 scope.LabelsOf("monitoring")));
         var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
         var hasAlerts = args.Alerts && !scope.Args.Stopped;
-        return Output.Tuple(owner, args.Interval.ToOutput(), targets)
-            .Apply(values => Manifests(values.Item1, watched, hasAlerts, values.Item2, values.Item3));
+        return Output.Tuple(owner, targets)
+            .Apply(values => Manifests(values.Item1, watched, hasAlerts, args.Interval, values.Item2));
     }
 
     private static ImmutableArray<JsonObject> Manifests(
@@ -87,7 +87,7 @@ internal static class MonitoringWatch
             scope.Child(dependsOn));
     }
 
-    private static void DeclareDashboard(ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
+    private static void DeclareDashboard(ComponentScope scope, RedisMonitoringArgs args, MonitoringSpec watched)
     {
         var dashboardNamespace = NamespaceFor(scope, args.DashboardNamespace);
         var name = Output.Tuple(dashboardNamespace, scope.Namespace)

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>The rules for the clients that may connect.</summary>
 internal static class ClientRules
 {
-    public static void Check(ComponentArgs args, Violations violations)
+    public static void Check(RedisInfraArgs args, Violations violations)
     {
         if (!args.NetworkPolicy && args.Clients.Count + args.MetricsClients.Count > 0)
         {
@@ -39,7 +39,7 @@ internal static class ClientRules
     }
 
     /// <summary>Warns if the NetworkPolicy lets nobody read the metrics of a component that has metrics.</summary>
-    public static Violations WarnOfClosedMetrics(string where, ComponentArgs args)
+    public static Violations WarnOfClosedMetrics(string where, RedisInfraArgs args)
     {
         var violations = new Violations(where);
         if (args.NetworkPolicy && args.MetricsClients.Count == 0)

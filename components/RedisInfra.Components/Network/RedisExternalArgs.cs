@@ -29,6 +29,14 @@ public sealed class RedisExternalArgs : ResourceArgs
     public RedisInternalLoadBalancer InternalLoadBalancer { get; set; }
 
     /// <summary>
+    /// The implementation of the load balancers (spec.loadBalancerClass), such as eks.amazonaws.com/nlb. Kubernetes
+    /// can't change the class of an existing load balancer.
+    /// </summary>
+    /// <value>The default of the Kubernetes cluster unless set.</value>
+    [OnChange(ChangeKind.Refused)]
+    public Input<string>? LoadBalancerClass { get; set; }
+
+    /// <summary>
     /// The name or IPv4 address of the nodes for clients, for example a DNS name that resolves to all nodes. Required
     /// with <see cref="RedisServiceType.NodePort"/>.
     /// </summary>
@@ -65,6 +73,7 @@ public sealed class RedisExternalArgs : ResourceArgs
         Type = Type,
         Annotations = Annotations,
         InternalLoadBalancer = InternalLoadBalancer,
+        LoadBalancerClass = LoadBalancerClass,
         IpFamilyPolicy = families,
         IsEarly = true,
     };

@@ -42,11 +42,19 @@ public sealed class RedisServiceArgs : ResourceArgs
     public RedisInternalLoadBalancer InternalLoadBalancer { get; set; }
 
     /// <summary>
+    /// The implementation of the load balancer (spec.loadBalancerClass), such as eks.amazonaws.com/nlb. Requires
+    /// <see cref="RedisServiceType.LoadBalancer"/>. Kubernetes can't change the class of an existing load balancer.
+    /// </summary>
+    /// <value>The default of the Kubernetes cluster unless set.</value>
+    [OnChange(ChangeKind.Refused)]
+    public Input<string>? LoadBalancerClass { get; set; }
+
+    /// <summary>
     /// The node port. Requires <see cref="RedisServiceType.NodePort"/> or <see cref="RedisServiceType.LoadBalancer"/>.
     /// </summary>
     /// <value>30000 to 32767; chosen by Kubernetes unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<int>? NodePort { get; set; }
+    public int? NodePort { get; set; }
 
     /// <summary>
     /// Whether the Service has IPv4 and IPv6 addresses. The DNS names of its pods have the same families.
@@ -60,7 +68,7 @@ public sealed class RedisServiceArgs : ResourceArgs
     /// </summary>
     /// <value>1 s to 24 h; none unless set: any pod gets the connection. Kubernetes itself uses 3 h.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<TimeSpan>? ClientAffinity { get; set; }
+    public TimeSpan? ClientAffinity { get; set; }
 }
 
 /// <summary>The type of a Service for clients.</summary>

@@ -87,6 +87,7 @@ internal static class ServiceBuilder
         var spec = new ServiceSpecArgs
         {
             Type = args.Type.ToString(),
+            LoadBalancerClass = args.LoadBalancerClass,
             Selector = Inputs.Map(Labels.ForService(selector)),
         };
         if (args.IpFamilyPolicy is { } families)
@@ -105,8 +106,8 @@ internal static class ServiceBuilder
         {
             // A node port leads to only one port. If both the TLS port and the plain port are open, it leads to the TLS
             // port.
-            if (args.NodePort is not null && index == 0)
-                port.NodePort = args.NodePort;
+            if (args.NodePort is { } nodePort && index == 0)
+                port.NodePort = nodePort;
             spec.Ports.Add(port);
         }
 
@@ -115,7 +116,7 @@ internal static class ServiceBuilder
             spec.SessionAffinity = "ClientIP";
             spec.SessionAffinityConfig = new SessionAffinityConfigArgs
             {
-                ClientIP = new ClientIPConfigArgs { TimeoutSeconds = affinity.Apply(time => (int)time.TotalSeconds) },
+                ClientIP = new ClientIPConfigArgs { TimeoutSeconds = (int)affinity.TotalSeconds },
             };
         }
 

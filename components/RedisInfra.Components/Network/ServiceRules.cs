@@ -14,10 +14,14 @@ internal static class ServiceRules
     /// <param name="violations">Receives the findings.</param>
     public static void Check(string field, RedisServiceArgs service, Violations violations)
     {
-        InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, violations);
-        violations.Check(service.NodePort, value => NodePort(field, value, service.Type, violations));
-        violations.Check(service.ClientAffinity, time => violations.RequireWholeSeconds(
-            $"{field}.ClientAffinity", time, ServerDefaults.OneSecond, ServerDefaults.MaxAffinity));
+        LoadBalancer(field, service, violations);
+        if (service.NodePort is { } port)
+            NodePort(field, port, service.Type, violations);
+        if (service.ClientAffinity is { } time)
+        {
+            violations.RequireWholeSeconds(
+                $"{field}.ClientAffinity", time, ServerDefaults.OneSecond, ServerDefaults.MaxAffinity);
+        }
     }
 
     /// <param name="external">The access from outside of the Kubernetes cluster; null for none.</param>
@@ -27,7 +31,7 @@ internal static class ServiceRules
     {
         if (external is null)
             return;
-        InternalLoadBalancer("External", external.InternalLoadBalancer, external.Type, violations);
+        LoadBalancer("External", external.ServiceWith(families: null), violations);
         if (external.Type == RedisServiceType.ClusterIP)
         {
             violations.Add(
@@ -76,19 +80,18 @@ internal static class ServiceRules
         }
     }
 
-    /// <param name="field">The name of the argument.</param>
-    /// <param name="controller">The controller that creates an internal load balancer.</param>
-    /// <param name="type">The type of the Service.</param>
-    /// <param name="violations">Receives the findings.</param>
-    private static void InternalLoadBalancer(
-        string field, RedisInternalLoadBalancer controller, RedisServiceType type, Violations violations)
+    private static void LoadBalancer(string field, RedisServiceArgs service, Violations violations)
     {
-        if (controller == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)
+        if (service.Type == RedisServiceType.LoadBalancer)
             return;
-        violations.AddConflict(
-            $"{field}.InternalLoadBalancer", $"`{field}.Type` is {type}",
-            "Only a Service of type LoadBalancer has a load balancer.",
-            $"Set `{field}.Type` to LoadBalancer, or remove `{field}.InternalLoadBalancer`.");
+        if (service.InternalLoadBalancer != RedisInternalLoadBalancer.None)
+            Refuse($"{field}.InternalLoadBalancer");
+        if (service.LoadBalancerClass is not null)
+            Refuse($"{field}.LoadBalancerClass");
+
+        void Refuse(string argument) => violations.AddConflict(
+            argument, $"`{field}.Type` is {service.Type}", "Only a Service of type LoadBalancer has a load balancer.",
+            $"Set `{field}.Type` to LoadBalancer, or remove `{argument}`.");
     }
 
     public static void RequireNodePort(string argument, int port, Violations violations) => violations.RequireRange(

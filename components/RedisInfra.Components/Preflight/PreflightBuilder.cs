@@ -20,7 +20,7 @@ internal sealed class PreflightBuilder
 
     /// <summary>Starts with the requirements that all components have.</summary>
     public PreflightBuilder(
-        ComponentScope scope, Input<string> image, MonitoringArgs? monitoring, ComponentResourceOptions? options)
+        ComponentScope scope, Input<string> image, RedisMonitoringArgs? monitoring, ComponentResourceOptions? options)
     {
         _scope = scope;
         _options = options;
@@ -62,8 +62,8 @@ internal sealed class PreflightBuilder
     {
         if (Needs.Nfs is not null)
             Require(PublishedRoles.Volumes);
-        if (_scope is RedisScope redis)
-            AddJobs(redis.Args);
+        if (_scope.Args is RedisTopologyArgs topology)
+            AddJobs(topology);
 
         var tolerance = _scope.Args.Placement.FaultTolerance switch
         {
@@ -80,27 +80,41 @@ internal sealed class PreflightBuilder
     /// <summary>Adds pods that stand in for each other, so that their placement is judged.</summary>
     public void AddGroup(DeclaredGroup group) => _groups.Add(group);
 
-    /// <summary>Adds the node port of the Service <paramref name="name"/>, if a node port is declared.</summary>
+    /// <summary>Adds the node port of the Service <paramref name="name"/>, and the class of its load balancer.</summary>
     public void AddService(string argument, RedisServiceArgs service, string name)
     {
         if (service.NodePort is { } port)
             AddNodePort($"{argument}.NodePort", port, name);
+        if (service.Type == RedisServiceType.LoadBalancer)
+            Needs.Immutable.Add(ImmutableKeys.LoadBalancerClassOf(name), service.LoadBalancerClass ?? "the default");
     }
 
-    public void AddNodePort(string argument, Input<int> port, string service) =>
-        Needs.NodePorts.Add(port.Apply(number => SpecJson.Write(new NodePortNeed(argument, number, service))));
+    public void AddNodePort(string argument, int port, string service) =>
+        Needs.NodePorts.Add(SpecJson.Write(new NodePortNeed(argument, port, service)));
 
     public void AddImage(string argument, Input<string> image) =>
         Needs.Images.Add(image.Apply(name => SpecJson.Write(new ImageNeed(argument, name ?? ""))));
+
+    /// <summary>Adds the storage of Redis servers, and their folders if it is on NFS.</summary>
+    /// <param name="server">The servers' arguments.</param>
+    /// <param name="folders">The names of the servers' folders.</param>
+    /// <param name="pool">See <see cref="NfsCheckBuilder.AddStorage"/>.</param>
+    public void AddStorage(
+        IRedisServer server, IEnumerable<string> folders, (string Name, IEnumerable<string> Groups)? pool = null)
+    {
+        var key = server.PoolName is { } name ? ImmutableKeys.StorageOf(name) : ImmutableKeys.Storage;
+        AddStorage(server.Prefix, server.Args.Storage, key);
+        Nfs.AddStorage(server.Prefix, server.Args.Storage, folders, server.Args.EffectiveResources, pool, key);
+    }
 
     /// <summary>Adds the storage, which can't change later, and the storage class of its PVCs.</summary>
     /// <param name="prefix">The text before "Storage" in the argument's path.</param>
     /// <param name="storage">The storage.</param>
     /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
-    public void AddStorage(string prefix, DataStorage storage, string key = ImmutableKeys.Storage)
+    public void AddStorage(string prefix, RedisStorage storage, string key = ImmutableKeys.Storage)
     {
         Needs.Immutable.Add(key, Format(storage));
-        if (storage is not DataStorage.Claims pvcs)
+        if (storage is not RedisStorage.Claims pvcs)
             return;
 
         var storageClass = Inputs.OrNull(pvcs.StorageClass?.ToOutput());
@@ -168,7 +182,7 @@ internal sealed class PreflightBuilder
     }
 
     /// <summary>Adds the images and the NFS exports of backups and restores.</summary>
-    private void AddJobs(RedisComponentArgs args)
+    private void AddJobs(RedisTopologyArgs args)
     {
         if (args.Backups is { } backups)
         {
@@ -178,7 +192,7 @@ internal sealed class PreflightBuilder
 
         foreach (var server in args.Servers)
         {
-            if (server.Restore is { } restore)
+            if (server.Args.Restore is { } restore)
                 AddJob($"{server.Prefix}Restore", restore, restore.From);
         }
     }
@@ -220,11 +234,11 @@ internal sealed class PreflightBuilder
     }
 
     /// <summary>The storage as the preflight records it. Other words would count as another storage.</summary>
-    private static Input<string> Format(DataStorage storage) => storage switch
+    private static Input<string> Format(RedisStorage storage) => storage switch
     {
-        DataStorage.Claims => "claims",
-        DataStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
-        DataStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
+        RedisStorage.Claims => "claims",
+        RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
+        RedisStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
         _ => "ephemeral",
     };
 

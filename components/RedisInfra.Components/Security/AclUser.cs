@@ -58,7 +58,8 @@ internal sealed record AclUser(string Name, Output<string> Rules, UserPassword? 
 
     public static AclUser AtServers(RedisComponentArgs args, string name, UserPassword? password)
     {
-        var rules = DeclaredRules(args, name).Apply(own => args.Takeover is null ? own : WithoutReplication(own));
+        var takesOver = args is RedisTopologyArgs { Takeover: not null };
+        var rules = DeclaredRules(args, name).Apply(own => takesOver ? WithoutReplication(own) : own);
         return new(name, Output.Format($"{rules} {RefreshSelector}"), password);
     }
 

@@ -19,10 +19,9 @@ internal static class CertificateManifest
     {
         return Output.Tuple(
             scope.Namespace, names, Inputs.Text(args.Issuer!), (args.IssuerKind ?? "Issuer").ToOutput(),
-            (args.IssuerGroup ?? "cert-manager.io").ToOutput(),
-            args.Validity?.Apply(time => time.Days) ?? Output.Create(0)).Apply(parts =>
+            (args.IssuerGroup ?? "cert-manager.io").ToOutput()).Apply(parts =>
         {
-            var (ns, hosts, issuerName, kind, group, days) = parts;
+            var (ns, hosts, issuerName, kind, group) = parts;
             var spec = new JsonObject
             {
                 ["secretName"] = name,
@@ -38,8 +37,8 @@ internal static class CertificateManifest
                 },
                 ["issuerRef"] = new JsonObject { ["name"] = issuerName, ["kind"] = kind, ["group"] = group },
             };
-            if (days > 0)
-                spec["duration"] = $"{days * HoursPerDay}h";
+            if (args.Validity is { } validity)
+                spec["duration"] = $"{validity.Days * HoursPerDay}h";
             return new JsonObject
             {
                 ["apiVersion"] = "cert-manager.io/v1",

@@ -27,7 +27,7 @@ internal sealed class ExistingPassword(string name, SpecArgs<ExistingPasswordSpe
                 Revision = source.Revision ?? "",
                 AllowsShort = scope.Args is RedisComponentArgs { AllowWeakPasswords: true },
                 // twemproxy and ZooKeeper only know one password.
-                KeepsEarlier = scope.Args is RedisServerArgs,
+                KeepsEarlier = scope.Args is IRedisServer,
                 MayBeCreated = values.Item3,
             });
         var args = new SpecArgs<ExistingPasswordSpec>(spec) { Kubernetes = scope.Kubernetes };

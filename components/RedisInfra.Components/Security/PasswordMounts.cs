@@ -14,7 +14,7 @@ internal sealed class PasswordMounts(RedisComponentArgs args, CredentialsContent
     /// twemproxy only knows one password. And the Secret of a takeover usually goes with the old installation, which
     /// would then restart all pods.
     /// </summary>
-    private bool IsMounted => args is RedisServerArgs { Takeover: null };
+    private bool IsMounted => args is IRedisServer and not RedisTopologyArgs { Takeover: not null };
 
     /// <summary>The content of <see cref="PasswordSources.File"/>.</summary>
     public Output<string> Sources => Output.All([.. SourcesAt(sentinels: false), .. SourcesAt(sentinels: true)])

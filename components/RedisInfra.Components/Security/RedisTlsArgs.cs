@@ -63,7 +63,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     /// 1 to 36500 days, rounded down; 3650 days unless set, or the default of cert-manager with an issuer.
     /// </value>
     [OnChange(ChangeKind.Live)]
-    public Input<TimeSpan>? Validity { get; set; }
+    public TimeSpan? Validity { get; set; }
 
     /// <summary>
     /// Any string. When it changes, the component gets a new CA and a new certificate, for example because a key has
@@ -71,7 +71,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<string>? Revision { get; set; }
+    public string? Revision { get; set; }
 
     /// <summary>
     /// The next value of <see cref="Revision"/>. Its CA is created now, and added to the CAs that applications get.
@@ -79,5 +79,5 @@ public sealed class RedisTlsArgs : ResourceArgs
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<string>? NextRevision { get; set; }
+    public string? NextRevision { get; set; }
 }

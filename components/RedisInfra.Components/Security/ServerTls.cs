@@ -63,16 +63,14 @@ internal sealed record ServerTls(
     /// <summary>A certificate of the component's own CA.</summary>
     private static ServerTls Generate(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
-        var days = args.Validity?.Apply(time => time.Days) ?? Output.Create(ValidityDays);
-        var revision = Inputs.OrNull(args.Revision?.ToOutput());
-        var nextRevision = Inputs.OrNull(args.NextRevision?.ToOutput());
-        var spec = Output.Tuple(scope.Namespace, names, days, revision, nextRevision).Apply(values =>
+        var days = args.Validity?.Days ?? ValidityDays;
+        var spec = Output.Tuple(scope.Namespace, names).Apply(values =>
         {
-            var (ns, allNames, validityDays, current, next) = values;
-            return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, validityDays)
+            var (ns, allNames) = values;
+            return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, days)
             {
-                Revision = current,
-                NextRevision = next == current ? null : next,
+                Revision = args.Revision,
+                NextRevision = args.NextRevision == args.Revision ? null : args.NextRevision,
             };
         });
         var generated = new GeneratedCertificate(

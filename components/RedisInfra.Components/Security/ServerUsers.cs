@@ -13,11 +13,11 @@ internal sealed record ServerUsers(RedisAuth Auth, IReadOnlyList<AclUser> Users)
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The component's arguments.</param>
-    public static ServerUsers Create(ComponentScope scope, RedisServerArgs args)
+    public static ServerUsers Create(ComponentScope scope, RedisComponentArgs args)
     {
         var secret = (scope.ObjectName("users"), Labels.Create(scope.Name, "users"));
         var passwords = RedisUsers.DeclarePasswords(scope, args.Users, "user", secret, known: []);
-        var ofDefault = args.DefaultUser ? UserPassword.OfDefaultUser(scope) : null;
+        var ofDefault = args.HasDefaultUser ? UserPassword.OfDefaultUser(scope) : null;
         AclUser[] users =
         [
             AclUser.AtServers(args, AclUser.Default, ofDefault),
@@ -34,7 +34,7 @@ internal sealed record ServerUsers(RedisAuth Auth, IReadOnlyList<AclUser> Users)
     /// <summary>The commands that each user may run. This has no passwords and no keys, so it isn't secret.</summary>
     public static Output<Dictionary<string, CommandRules>> DescribePermissions(RedisComponentArgs args)
     {
-        string[] ofDefault = args is RedisServerArgs { DefaultUser: false } ? [] : [AclUser.Default];
+        string[] ofDefault = args.HasDefaultUser ? [AclUser.Default] : [];
         var users = args.Users.Select(user => user.Name).Union(ofDefault)
             .Select(name => AclUser.DeclaredRules(args, name).Apply(rules => (Name: name, Rules: rules)));
         var permissions = Output.All(users)

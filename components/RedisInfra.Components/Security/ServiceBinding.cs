@@ -63,7 +63,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     /// <param name="served">
     /// The resources that must be ready first, so that the Secret never has a password that the servers refuse.
     /// </param>
-    public Output<string> Declare(RedisScope scope, Output<string> connectionString, Resource[] served)
+    public Output<string> Declare(TopologyScope scope, Output<string> connectionString, Resource[] served)
     {
         var name = scope.ObjectName(Role);
         if (!HasSecret)

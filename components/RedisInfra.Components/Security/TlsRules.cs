@@ -23,8 +23,7 @@ internal static class TlsRules
         });
         if (tls.Validity is { } validity)
         {
-            violations.Check(validity, time => violations.RequireRange(
-                "Tls.Validity", time, TimeSpan.FromDays(1), TimeSpan.FromDays(MaxDays)));
+            violations.RequireRange("Tls.Validity", validity, TimeSpan.FromDays(1), TimeSpan.FromDays(MaxDays));
             if (tls.SecretName is not null)
                 AddIneffective("Validity", "Tls.SecretName", violations);
         }

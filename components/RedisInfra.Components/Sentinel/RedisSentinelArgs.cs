@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="RedisSentinel"/>.</summary>
-public sealed class RedisSentinelArgs : RedisServerArgs
+public sealed class RedisSentinelArgs : RedisServerTopologyArgs
 {
     /// <summary>The number of replicas of the master.</summary>
     /// <value>1 to 19; 2 unless set.</value>

@@ -24,6 +24,8 @@ internal static class RedisSentinelPreflight
         AddServers(preflight, scope);
         if (args.Proxy is { } proxy)
             AddProxies(preflight, scope, proxy);
+        if (args.External is { } external)
+            preflight.AddService("External", external.ServiceWith(families: null), scope.ExternalName);
         if (args.External is { FirstNodePort: { } firstPort })
         {
             var port = ServerPorts.With(args.Tls).ClientPort(firstPort);
@@ -57,8 +59,7 @@ internal static class RedisSentinelPreflight
         var sentinels = scope.SentinelSelector;
         preflight.AddSelectors(sentinels);
         preflight.AddService("SentinelService", scope.Args.SentinelService, scope.SentinelName);
-        preflight.AddStorage("", scope.Args.Storage);
-        preflight.Nfs.AddStorage("", scope.Args.Storage, scope.MemberPods, scope.Args.EffectiveResources);
+        preflight.AddStorage(scope.Args, scope.MemberPods);
         AddWorkloads(preflight, scope.Name, scope.Args);
         preflight.AddPlacement("members", scope.Args.Members, scope.PlacementOf(members));
         preflight.AddPlacement("Sentinels", scope.Args.Sentinels, scope.PlacementOf(sentinels));

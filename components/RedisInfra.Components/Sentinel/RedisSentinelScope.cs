@@ -5,7 +5,7 @@ using RedisInfra.Model.Takeover.Services;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of a Sentinel set's objects need.</summary>
-internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget target) : RedisScope(target)
+internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget target) : TopologyScope(target)
 {
     public override RedisSentinelArgs Args => args;
 
@@ -39,9 +39,9 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
     public Output<string> SentinelDomain => DomainOf(SentinelNodesName);
 
     /// <summary>The volume of each member.</summary>
-    public ServerVolume Data => new(Args.Storage, Labels.Create(Name, Labels.NodeComponent))
+    public ServerVolume Data => new(Args.Server.Storage, Labels.Create(Name, Labels.NodeComponent))
     {
-        SharedPvc = Args.Storage is DataStorage.Nfs { ExportPerMember: false } ? $"{Name}-data" : null,
+        SharedPvc = Args.Server.Storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-data" : null,
     };
 
     /// <summary>Aliases lead to the proxies or to the Sentinels.</summary>

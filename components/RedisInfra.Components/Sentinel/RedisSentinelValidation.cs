@@ -52,7 +52,7 @@ internal static class RedisSentinelValidation
         }
 
         // With neither a volume nor persistence, the user has plainly declared a cache.
-        if ((args.Storage is DataStorage.Ephemeral) != args.Persistence.IsNone)
+        if ((args.Server.Storage is RedisStorage.Ephemeral) != args.Server.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, argument: null, "The members keep their data only in their pods.",

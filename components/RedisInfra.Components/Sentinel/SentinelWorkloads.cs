@@ -65,7 +65,7 @@ internal static class SentinelWorkloads
         {
             BudgetRole = "budget",
             Volumes = [scope.Data],
-            Persists = !scope.Args.Persistence.IsNone,
+            Persists = !scope.Args.Server.Persistence.IsNone,
             HasReplicas = scope.Args.Members > 1,
         };
     }

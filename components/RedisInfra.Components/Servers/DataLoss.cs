@@ -17,26 +17,26 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, string Text)
     /// </summary>
     private static readonly TimeSpan s_slowDisk = TimeSpan.FromSeconds(2);
 
-    public static DataLoss From(DataStorage storage, RedisPersistence persistence)
+    public static DataLoss From(RedisStorage storage, RedisPersistence persistence)
     {
         if (persistence.IsNone)
             return new DataLoss(null, "each restart loses all data: nothing is persisted");
-        var kept = Kept(persistence, storage is DataStorage.Nfs);
-        return storage is DataStorage.Ephemeral
+        var kept = Kept(persistence, storage is RedisStorage.Nfs);
+        return storage is RedisStorage.Ephemeral
             ? kept with { Text = $"deleting the pod loses all data; {kept.Text}" }
             : kept;
     }
 
     private static DataLoss Kept(RedisPersistence persistence, bool isNfs) => persistence.AppendOnly switch
     {
-        AofSync.Always => new(TimeSpan.Zero, "a crash loses no acknowledged write (appendfsync always)"),
-        AofSync.EverySecond => new(
+        RedisAofSync.Always => new(TimeSpan.Zero, "a crash loses no acknowledged write (appendfsync always)"),
+        RedisAofSync.EverySecond => new(
             s_slowDisk,
             "a crash loses the writes of about 1 s, or of up to 2 s when the disk is slow (appendfsync everysec)"
             + (isNfs ? "; of about 30 s if the machine crashes during a rewrite, when NFS isn't synced"
                 : "")),
         // Linux writes a changed page to disk after 30 s (vm.dirty_expire_centisecs).
-        AofSync.BySystem => new(
+        RedisAofSync.BySystem => new(
             TimeSpan.Zero,
             "a crash of Redis loses nothing, a crash of the machine the writes of about 30 s (appendfsync no)"),
         _ => OfSnapshots(persistence.RulesOrDefaults),

@@ -70,11 +70,11 @@ internal sealed record DeclaredDirective(string Argument, string Key, string Val
 
     /// <summary>The entries of both arguments, each argument sorted by key.</summary>
     public static Output<IReadOnlyList<DeclaredDirective>> AllOf(IRedisServer server) => Output
-        .Tuple(server.Config.ToOutput(), server.UnsupportedConfig.ToOutput())
+        .Tuple(server.Args.Config.ToOutput(), server.Args.UnsupportedConfig.ToOutput())
         .Apply(IReadOnlyList<DeclaredDirective> (maps) =>
         [
-            .. Entries($"{server.Prefix}{nameof(server.Config)}", maps.Item1, isUnsupported: false),
-            .. Entries($"{server.Prefix}{nameof(server.UnsupportedConfig)}", maps.Item2, isUnsupported: true),
+            .. Entries($"{server.Prefix}{nameof(server.Args.Config)}", maps.Item1, isUnsupported: false),
+            .. Entries($"{server.Prefix}{nameof(server.Args.UnsupportedConfig)}", maps.Item2, isUnsupported: true),
         ]);
 
     /// <summary>The values of both arguments by <see cref="Name"/>. Repeated names are refused elsewhere.</summary>

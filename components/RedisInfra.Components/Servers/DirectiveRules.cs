@@ -72,7 +72,7 @@ internal static class DirectiveRules
         violations.Add(
             ArgumentErrors.UnsupportedSetting, directive.Argument,
             $"The directive \"{directive.Key}\" isn't among those that are tested to keep all keys.",
-            remedy: $"{suggestion}To use \"{directive.Key}\" at your own risk, move it to `UnsupportedConfig`: see "
+            remedy: $"{suggestion}To use \"{directive.Key}\" at your own risk, move it to `Server.UnsupportedConfig`: see "
                 + "docs/reference/directives.md.");
     }
 
@@ -83,7 +83,7 @@ internal static class DirectiveRules
             violations.Add(
                 ArgumentErrors.Duplicate, same.Last().Argument,
                 $"The directive \"{same.Key}\" is declared {same.Count()} times, as {string.Join(" and ", same)}.",
-                remedy: "Keep one of these entries in `Config` and `UnsupportedConfig`.");
+                remedy: "Keep one of these entries in `Server.Config` and `Server.UnsupportedConfig`.");
         }
     }
 

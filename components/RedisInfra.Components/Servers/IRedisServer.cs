@@ -1,27 +1,9 @@
-using Pulumi;
-
 namespace RedisInfra.Components;
 
-/// <summary>The arguments of a Redis server in any topology.</summary>
+/// <summary>Redis servers with the same settings, and their place in a component.</summary>
 internal interface IRedisServer
 {
-    DataStorage Storage { get; }
-    RedisPersistence Persistence { get; }
-    RedisResourcesArgs Resources { get; }
-    ContainerResources EffectiveResources => Resources.OrServerDefaults();
-
-    /// <summary>Whether the data is gone once these servers are deleted. Files on NFS are never deleted.</summary>
-    bool LosesDataWhenDeleted => Persistence.IsNone
-        || Storage is DataStorage.Ephemeral or DataStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
-    Input<int>? MaxMemoryPercent { get; }
-    bool MemoryGuard { get; }
-    RedisMaxMemoryPolicy MaxMemoryPolicy { get; }
-    List<string> AllowDataLoss { get; }
-
-    InputMap<string> Config { get; }
-    InputMap<string> UnsupportedConfig { get; }
-    List<RedisModule> Modules { get; }
-    RedisRestoreArgs? Restore { get; }
+    RedisServerArgs Args { get; }
 
     /// <summary>Whether each master has replicas.</summary>
     bool HasReplicas { get; }
@@ -35,6 +17,6 @@ internal interface IRedisServer
     /// <summary>The name of the twemproxy pool that these arguments declare; null in other topologies.</summary>
     string? PoolName => null;
 
-    /// <summary>The text before the names of these arguments in messages.</summary>
-    string Prefix => "";
+    /// <summary>The text before the names of the <see cref="Args"/> in messages.</summary>
+    string Prefix => PoolName is { } pool ? $"{RingValidation.Prefix(pool)}Server." : "Server.";
 }

@@ -39,7 +39,7 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 .Select(directive => $"{directive.Key} {directive.Value}\n");
             var minReplicas = server.RequiredReplicas is { } count ? $"{WriteFence.ReplicasSetting} {count}\n" : "";
-            return $"maxmemory-policy {server.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
+            return $"maxmemory-policy {server.Args.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>
@@ -54,7 +54,7 @@ internal static class LiveSettings
         return $"{new MemoryShare(values.Memory.Bytes, $"{conf}").SettingsLine}\n";
     }
 
-    private static Output<string> ShareOf(RedisScope scope, IRedisServer server) => server.MaxMemoryPercent is null
+    private static Output<string> ShareOf(RedisScope scope, IRedisServer server) => server.Args.MaxMemoryPercent is null
         ? Output.Create("")
         : ServerConfig.ValuesOf(scope.Namespace, server).Apply(ShareOf);
 }

@@ -15,7 +15,7 @@ namespace RedisInfra.Components;
 public abstract class RedisComponent : ComponentResource
 {
     private protected RedisComponent(
-        string type, string name, RedisComponentArgs args, ComponentResourceOptions? options)
+        string type, string name, RedisTopologyArgs args, ComponentResourceOptions? options)
         : base(type, name, args, TransformGuard.AddTo(options))
     {
     }
@@ -93,7 +93,7 @@ public abstract class RedisComponent : ComponentResource
     /// The component's last resources. The outputs depend on their URNs, which previews know.
     /// </param>
     private protected void Publish(
-        RedisScope scope, RedisAuth auth, IReadOnlyList<ServiceBinding> bindings, string options,
+        TopologyScope scope, RedisAuth auth, IReadOnlyList<ServiceBinding> bindings, string options,
         params Resource[] lastSteps)
     {
         var first = bindings[0];

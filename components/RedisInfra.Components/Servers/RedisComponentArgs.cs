@@ -2,8 +2,8 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>The arguments of all components with Redis.</summary>
-public abstract class RedisComponentArgs : ComponentArgs
+/// <summary>The arguments of all components with Redis servers.</summary>
+public abstract class RedisComponentArgs : RedisInfraArgs
 {
     private protected RedisComponentArgs()
     {
@@ -48,11 +48,6 @@ public abstract class RedisComponentArgs : ComponentArgs
     [OnChange(ChangeKind.Live | ChangeKind.Restart)]
     public List<RedisUserArgs> Users { get; set; } = [];
 
-    /// <summary>Annotations of the binding Secrets, such as those for a tool that copies them elsewhere.</summary>
-    /// <value>None unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public InputMap<string> BindingAnnotations { get; set; } = new();
-
     /// <summary>
     /// Allows declared passwords with fewer than 16 characters, for clients that can't change. If the password of the
     /// default user is empty, clients don't log in at all. Every preview then warns.
@@ -69,50 +64,12 @@ public abstract class RedisComponentArgs : ComponentArgs
     [OnChange(ChangeKind.Live)]
     public string? SystemUsersRevision { get; set; }
 
-    /// <summary>
-    /// Encryption with TLS. It can be switched on and off while clients use the servers: first both ports are open,
-    /// then servers use the new port among themselves, and finally the old port is closed. Twemproxy has no TLS:
-    /// HAProxy runs in front of it, at the same ports, and connections from proxies to shards aren't encrypted.
-    /// </summary>
-    /// <value>None unless set: connections aren't encrypted.</value>
-    [OnChange(ChangeKind.Live | ChangeKind.Restart)]
-    public RedisTlsArgs? Tls { get; set; }
-
     /// <summary>Metrics, alerts and a dashboard.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public MonitoringArgs? Monitoring { get; set; }
+    public RedisMonitoringArgs? Monitoring { get; set; }
 
-    /// <summary>
-    /// Scheduled backups, and test restores that check these backups. Each pool of twemproxy has its own backups.
-    /// </summary>
-    /// <value>None unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public RedisBackupArgs? Backups { get; set; }
-
-    /// <summary>
-    /// Copies the keys of a running installation, and then switches its clients to this deployment, which must be new
-    /// or empty. During the takeover, a twemproxy deployment can have only one pool.
-    /// </summary>
-    /// <value>None unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public RedisTakeoverArgs? Takeover { get; set; }
-
-    /// <summary>
-    /// The names of additional Services that lead to this deployment. A takeover points existing Services with these
-    /// names at this deployment, and missing Services are created. A Service in another namespace is a DNS alias.
-    /// </summary>
-    /// <value>name or namespace/name; none unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public List<string> ServiceAliases { get; set; } = [];
-
-    /// <summary>
-    /// Set this when another deployment takes over this deployment and its Services for clients. Updates then no longer
-    /// change these Services, and the Services stay when this deployment is removed.
-    /// </summary>
-    /// <value>false unless set.</value>
-    [OnChange(ChangeKind.Nothing)]
-    public bool KeepServices { get; set; }
+    internal virtual bool HasDefaultUser => true;
 
     /// <summary>The arguments of the servers, which a twemproxy has for each of its pools.</summary>
     internal abstract IReadOnlyList<IRedisServer> Servers { get; }

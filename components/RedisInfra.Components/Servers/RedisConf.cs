@@ -48,19 +48,19 @@ internal sealed class RedisConf
             Line("repl-backlog-size", ServerLimits.DefaultBacklog(budget.Data));
     }
 
-    public void Persistence(DataStorage storage, RedisPersistence persistence)
+    public void Persistence(RedisStorage storage, RedisPersistence persistence)
     {
         Section("Persistence.");
         Line("dir", "/data");
-        Line("appendonly", persistence.AppendOnly == AofSync.Off ? "no" : "yes");
+        Line("appendonly", persistence.AppendOnly == RedisAofSync.Off ? "no" : "yes");
         Line("appendfsync", persistence.AppendOnly switch
         {
-            AofSync.Always => "always",
-            AofSync.BySystem => "no",
+            RedisAofSync.Always => "always",
+            RedisAofSync.BySystem => "no",
             _ => "everysec",
         });
         // On NFS, a sync during a rewrite blocks the main thread for seconds (redis.io, "Diagnosing latency issues").
-        Line("no-appendfsync-on-rewrite", storage is DataStorage.Nfs ? "yes" : "no");
+        Line("no-appendfsync-on-rewrite", storage is RedisStorage.Nfs ? "yes" : "no");
         Line("save", persistence.Snapshots ? Rules(persistence.RulesOrDefaults) : "\"\"");
     }
 

@@ -16,17 +16,17 @@ public sealed class RedisPersistence
     private readonly bool? _snapshots;
 
     /// <summary>Nothing is written: every restart loses all data.</summary>
-    public static RedisPersistence None => new() { AppendOnly = AofSync.Off, Snapshots = false };
+    public static RedisPersistence None => new() { AppendOnly = RedisAofSync.Off, Snapshots = false };
 
     /// <summary>Whether an append-only file is written, and when it reaches the disk.</summary>
-    /// <value><see cref="AofSync.EverySecond"/> unless set.</value>
-    public AofSync AppendOnly { get; init; } = AofSync.EverySecond;
+    /// <value><see cref="RedisAofSync.EverySecond"/> unless set.</value>
+    public RedisAofSync AppendOnly { get; init; } = RedisAofSync.EverySecond;
 
     /// <summary>Whether snapshots are saved.</summary>
     /// <value>False unless set, but true without an append-only file or with <see cref="SnapshotRules"/>.</value>
     public bool Snapshots
     {
-        get => _snapshots ?? (AppendOnly == AofSync.Off || SnapshotRules.Count > 0);
+        get => _snapshots ?? (AppendOnly == RedisAofSync.Off || SnapshotRules.Count > 0);
         init => _snapshots = value;
     }
 
@@ -38,15 +38,15 @@ public sealed class RedisPersistence
 
     /// <summary>Only snapshots. A crash of Redis or of the machine loses all writes since the last snapshot.</summary>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
-    public static RedisPersistence Rdb(params RedisSnapshotRule[] rules) => Both(AofSync.Off, rules);
+    public static RedisPersistence Rdb(params RedisSnapshotRule[] rules) => Both(RedisAofSync.Off, rules);
 
     /// <summary>
-    /// Only an append-only file. A crash loses no acknowledged write with <see cref="AofSync.Always"/>, and the writes
-    /// of one or two seconds with <see cref="AofSync.EverySecond"/>. With <see cref="AofSync.BySystem"/>, a crash of
+    /// Only an append-only file. A crash loses no acknowledged write with <see cref="RedisAofSync.Always"/>, and the writes
+    /// of one or two seconds with <see cref="RedisAofSync.EverySecond"/>. With <see cref="RedisAofSync.BySystem"/>, a crash of
     /// Redis loses nothing, and a crash of the machine the writes of about 30 s.
     /// </summary>
     /// <param name="sync">When the file is written to disk.</param>
-    public static RedisPersistence Aof(AofSync sync = AofSync.EverySecond) =>
+    public static RedisPersistence Aof(RedisAofSync sync = RedisAofSync.EverySecond) =>
         new() { AppendOnly = sync, Snapshots = false };
 
     /// <summary>
@@ -55,15 +55,15 @@ public sealed class RedisPersistence
     /// </summary>
     /// <param name="sync">When the append-only file is written to disk.</param>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
-    public static RedisPersistence Both(AofSync sync = AofSync.EverySecond, params RedisSnapshotRule[] rules) =>
+    public static RedisPersistence Both(RedisAofSync sync = RedisAofSync.EverySecond, params RedisSnapshotRule[] rules) =>
         new() { AppendOnly = sync, Snapshots = true, SnapshotRules = [.. rules] };
 
     /// <summary>Whether nothing is persisted.</summary>
-    internal bool IsNone => AppendOnly == AofSync.Off && !Snapshots;
+    internal bool IsNone => AppendOnly == RedisAofSync.Off && !Snapshots;
 }
 
 /// <summary>When the append-only file is written to disk (<c>appendonly</c>, <c>appendfsync</c>).</summary>
-public enum AofSync
+public enum RedisAofSync
 {
     /// <summary>No append-only file.</summary>
     Off,

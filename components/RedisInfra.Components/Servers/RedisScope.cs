@@ -5,16 +5,14 @@ using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 
-/// <summary>The scope of a component with Redis.</summary>
+/// <summary>The scope of a component with Redis servers.</summary>
 internal abstract class RedisScope(ComponentTarget target) : ComponentScope(target)
 {
     public abstract override RedisComponentArgs Args { get; }
 
-    public override IReadOnlyList<string> Aliases => Args.ServiceAliases;
+    public override string? AllowDataLoss => (Args as IRedisServer)?.Args.AllowedLosses;
 
-    public override string? AllowDataLoss => Inputs.Joined((Args as RedisServerArgs)?.AllowDataLoss);
-
-    public bool HasBackups => Args.Backups is not null;
+    public bool HasBackups => Args is RedisTopologyArgs { Backups: not null };
 
     /// <summary>The name of the Secret that lists the members of a cluster or a Sentinel set.</summary>
     public string SetName => ObjectName("set");
@@ -42,19 +40,6 @@ internal abstract class RedisScope(ComponentTarget target) : ComponentScope(targ
         }
     }
 
-    /// <summary>The options of a Service for clients, which another deployment may take over.</summary>
-    public CustomResourceOptions ForClients(params Resource[] dependsOn)
-    {
-        var options = Child(dependsOn);
-        if (Args.KeepServices)
-        {
-            options.RetainOnDelete = true;
-            options.IgnoreChanges = ["metadata", "spec"];
-        }
-
-        return options;
-    }
-
     /// <summary>Allows connections from the exporter to these ports; null without monitoring.</summary>
     public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports)
     {
@@ -66,7 +51,7 @@ internal abstract class RedisScope(ComponentTarget target) : ComponentScope(targ
     /// <summary>Allows connections from backups and restores to the servers. A pool does that for its shards.</summary>
     public NetworkPolicyIngressRuleArgs? FromJobs()
     {
-        var restored = Args.Servers.Where(server => server.Restore is not null);
+        var restored = Args.Servers.Where(server => server.Args.Restore is not null);
         var roles = restored.Select(server => RestoreJob.RoleOf(server.PoolName));
         var jobs = roles.Prepend(BackupLayout.Role).Select(role => Labels.ForJobs(Name, role));
         return IsNested ? null : NetworkPolicies.Pods(jobs, ServerDefaults.Ports);

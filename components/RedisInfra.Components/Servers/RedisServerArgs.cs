@@ -1,21 +1,21 @@
 using Pulumi;
+using RedisInfra.Contract.Rollout;
 
 namespace RedisInfra.Components;
 
-/// <summary>The arguments of components whose Redis servers all have the same settings.</summary>
-public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
+/// <summary>
+/// The settings of Redis servers and their data, in every component and in each twemproxy pool. Stack files and other
+/// languages have these settings directly in the deployment or the pool.
+/// </summary>
+public sealed class RedisServerArgs : ResourceArgs
 {
-    private protected RedisServerArgs()
-    {
-    }
-
     /// <summary>
     /// Where the servers keep their data. The kind of storage and its location can't be changed later, but PVCs can
     /// grow.
     /// </summary>
     /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public DataStorage Storage { get; set; } = new DataStorage.Claims();
+    public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>
     /// Whether Redis writes an append-only file, snapshots, both or neither, which decides what a crash can lose. Saved
@@ -33,13 +33,16 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// The percentage of the memory limit that data can use (maxmemory). With a higher share, a full server sustains
     /// fewer writes during a save.
     /// </summary>
-    /// <value>Percent, 10 to 90; 45 unless set, or less below 384Mi, or with neither an AOF nor a replica.</value>
+    /// <value>
+    /// Percent, 10 to 90; 45 unless set, or less below 384Mi, behind twemproxy, or with neither an AOF nor a replica.
+    /// </value>
     [OnChange(ChangeKind.Live | ChangeKind.LosesData)]
-    public Input<int>? MaxMemoryPercent { get; set; }
+    public int? MaxMemoryPercent { get; set; }
 
     /// <summary>
     /// Whether the agent keeps each server below its memory limit, by defragmenting the server and by slowing writers
     /// during a save. Without the guard, data gets about 35 % of the limit by default, and no writer is ever slowed.
+    /// Behind twemproxy, the agent gives up a save instead of slowing writers.
     /// </summary>
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
@@ -51,20 +54,19 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public RedisMaxMemoryPolicy MaxMemoryPolicy { get; set; }
 
     /// <summary>
-    /// Allows changes that lose or evict keys. Such a change is refused at first, with a message that contains a
-    /// consent code. Put that code here to allow that one change. <c>always</c> allows all such changes, for a cache.
+    /// Whether the keys can be computed again. Every update may then lose or evict keys without asking for consent.
     /// </summary>
-    /// <value>Codes or always; none unless set.</value>
+    /// <value>false unless set.</value>
     [OnChange(ChangeKind.Nothing)]
-    public List<string> AllowDataLoss { get; set; } = [];
+    public bool Cache { get; set; }
 
     /// <summary>
-    /// Whether the default user can log in. If it can't, applications need one of
-    /// <see cref="RedisComponentArgs.Users"/>, and the connection string contains the first of them.
+    /// Allows a change that loses or evicts keys. Such a change is refused at first, with a message that contains a
+    /// consent code. Put that code here to allow that one change.
     /// </summary>
-    /// <value>true unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public bool DefaultUser { get; set; } = true;
+    /// <value>Consent codes; none unless set.</value>
+    [OnChange(ChangeKind.Nothing)]
+    public List<string> AllowDataLoss { get; set; } = [];
 
     /// <summary>
     /// Directives of redis.conf that are tested to keep all keys: see docs/reference/directives.md. Many change without
@@ -88,24 +90,17 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public List<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>Fills the deployment from a backup, once, before clients are let in.</summary>
+    /// <summary>Fills the servers from a backup, once, before clients are let in.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }
 
     internal ContainerResources EffectiveResources => Resources.OrServerDefaults();
 
-    internal override IReadOnlyList<IRedisServer> Servers => [this];
+    /// <summary>Whether the data is gone once these servers are deleted. Files on NFS are never deleted.</summary>
+    internal bool LosesDataWhenDeleted => Persistence.IsNone
+        || Storage is RedisStorage.Ephemeral or RedisStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
 
-    bool IRedisServer.IsBehindTwemproxy => IsShardOfPool;
-
-    bool IRedisServer.HasReplicas => HasReplicas;
-
-    int? IRedisServer.RequiredReplicas => RequiredReplicas;
-
-    private protected virtual bool IsShardOfPool => false;
-
-    private protected virtual bool HasReplicas => false;
-
-    private protected virtual int? RequiredReplicas => null;
+    /// <summary>The consent to losses, as the provider reads it; null if there is none.</summary>
+    internal string? AllowedLosses => Inputs.Joined(Cache ? [.. AllowDataLoss, Consent.Always] : AllowDataLoss);
 }

@@ -16,7 +16,7 @@ internal static class RefusedDirectives
         new("protected-mode", "every client needs the password anyway"),
         new("daemonize supervised", "the container must end when the server ends"),
         new("include", "the file could contain directives that are refused here", "Declare its directives."),
-        new("dir", "the volume is mounted at /data", "To choose the volume, use `Storage`."),
+        new("dir", "the volume is mounted at /data", "To choose the volume, use `Server.Storage`."),
         new("dbfilename appenddirname appendfilename", "the agent finds the data by its default name"),
         new("logfile", "kubectl logs only shows the server's output"),
         new("pidfile", "nothing reads it, and the container's file system is read-only"),
@@ -28,10 +28,10 @@ internal static class RefusedDirectives
             "To forbid a command, declare `Users` with rules such as \"+@all ~* &* -flushall\", and set `DefaultUser` "
                 + "to false."),
         new("replicaof", "the component decides which server is the master"),
-        new("loadmodule", "there is an argument for it", "Use `Modules`."),
-        new("maxmemory", "it is a percentage of the memory limit", "Use `MaxMemoryPercent`."),
-        new("maxmemory-policy", "there is an argument for it", "Use `MaxMemoryPolicy`."),
-        new("appendonly appendfsync save", "existing data must be converted when it changes", "Use `Persistence`."),
+        new("loadmodule", "there is an argument for it", "Use `Server.Modules`."),
+        new("maxmemory", "it is a percentage of the memory limit", "Use `Server.MaxMemoryPercent`."),
+        new("maxmemory-policy", "there is an argument for it", "Use `Server.MaxMemoryPolicy`."),
+        new("appendonly appendfsync save", "existing data must be converted when it changes", "Use `Server.Persistence`."),
         new("shutdown-timeout", "the pod's grace period fits the default"),
         new("shutdown-on-sigterm", "a pod must save its data when it stops"),
         new("cluster-databases", "a Redis Cluster would lose the keys of other databases than 0 when slots move",
@@ -104,7 +104,7 @@ internal static class RefusedDirectives
         ["stop-writes-on-bgsave-error"] = SafeValues.OneOf(
             ["yes"], "Otherwise a master that can't save keeps its role, and takes writes that a restart loses."),
         ["no-appendfsync-on-rewrite"] = SafeValues.OneOf(
-            ["no"], "Otherwise a crash during an AOF rewrite loses more writes than `Persistence` allows."),
+            ["no"], "Otherwise a crash during an AOF rewrite loses more writes than `Server.Persistence` allows."),
         ["auto-aof-rewrite-percentage"] = SafeValues.Between(
             1, 1000, "An AOF that isn't rewritten grows until the volume is full."),
         ["aof-load-corrupt-tail-max-size"] = SafeValues.OneOf(

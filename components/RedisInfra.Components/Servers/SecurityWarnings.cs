@@ -15,7 +15,7 @@ internal static class SecurityWarnings
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
-    public static Violations Check(RedisServerArgs args, Violations violations, bool checksImage = true)
+    public static Violations Check(RedisServerTopologyArgs args, Violations violations, bool checksImage = true)
     {
         OfConfig(args, violations);
         OfIssuer(args.Tls, violations);

@@ -67,7 +67,7 @@ internal static class ServerConfig
 
     /// <summary>A topology with replicas adds its own directives in <paramref name="addReplication"/>.</summary>
     public static string Render(
-        DataStorage storage, RedisPersistence persistence, ServerConfigValues values,
+        RedisStorage storage, RedisPersistence persistence, ServerConfigValues values,
         Action<RedisConf>? addReplication = null)
     {
         var conf = new RedisConf();
@@ -91,7 +91,7 @@ internal static class ServerConfig
         RedisScope scope, IRedisServer server, Action<RedisConf>? addReplication = null)
     {
         var text = ValuesOf(scope.Namespace, server)
-            .Apply(values => Render(server.Storage, server.Persistence, values.WithDefaultShare, addReplication));
+            .Apply(values => Render(server.Args.Storage, server.Args.Persistence, values.WithDefaultShare, addReplication));
         var workload = server.PoolName is { } pool ? scope.ObjectName(pool) : scope.Name;
         var selector = Labels.Selector(scope.Name, pool: server.PoolName);
         return VersionedConfig.Create(scope, workload, selector, "redis.conf", text, Scripts);
@@ -109,13 +109,13 @@ internal static class ServerConfig
             {
                 MaxMemory = config.Budget.Data,
                 Backlog = config.AmountOf("repl-backlog-size"),
-                Policy = server.MaxMemoryPolicy.Word(),
+                Policy = server.Args.MaxMemoryPolicy.Word(),
                 Databases = (int?)config.AmountOf("databases") ?? ServerLimits.UsualDatabases,
                 Masters = masters,
-                HasNoAof = server.Persistence.AppendOnly == AofSync.Off ? true : null,
+                HasNoAof = server.Args.Persistence.AppendOnly == RedisAofSync.Off ? true : null,
                 IsPool = server.IsBehindTwemproxy,
-                Modules = [.. server.Modules.Select(module => module.Path)],
-                AllowDataLoss = Inputs.Joined(server.AllowDataLoss) ?? "",
+                Modules = [.. server.Args.Modules.Select(module => module.Path)],
+                AllowDataLoss = server.Args.AllowedLosses ?? "",
             };
         });
 
@@ -127,17 +127,17 @@ internal static class ServerConfig
     /// <summary>The same values without the wait for the namespace, which a first preview may not know.</summary>
     public static Output<ServerConfigValues> ValuesOf(IRedisServer server)
     {
-        var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
-        return Output.Tuple(server.EffectiveResources.Memory.ToOutput(), percent, DeclaredDirective.ValuesOf(server))
+        var args = server.Args;
+        return Output.Tuple(args.EffectiveResources.Memory.ToOutput(), DeclaredDirective.ValuesOf(server))
             .Apply(values =>
             {
-                var (memory, maxMemoryPercent, config) = values;
+                var (memory, config) = values;
                 return new ServerConfigValues(
-                    memory, maxMemoryPercent, LiveSettings.RestartDirectives(config), server.Modules)
+                    memory, args.MaxMemoryPercent, LiveSettings.RestartDirectives(config), args.Modules)
                 {
                     IsBehindTwemproxy = server.IsBehindTwemproxy,
-                    MemoryGuard = server.MemoryGuard,
-                    SurvivesKill = server.HasReplicas || server.Persistence.AppendOnly != AofSync.Off,
+                    MemoryGuard = args.MemoryGuard,
+                    SurvivesKill = server.HasReplicas || args.Persistence.AppendOnly != RedisAofSync.Off,
                 };
             });
     }
@@ -145,6 +145,6 @@ internal static class ServerConfig
     /// <summary>
     /// Whether the agent requests the CPU for the memory guard. The percentage doesn't count, because it changes live.
     /// </summary>
-    public static Output<bool> IsGuarded(IRedisServer server) => server.EffectiveResources.Memory.Apply(
-        memory => server.MemoryGuard && MemoryBudget.IsLargeEnoughForGuard(memory.Bytes));
+    public static Output<bool> IsGuarded(IRedisServer server) => server.Args.EffectiveResources.Memory.Apply(
+        memory => server.Args.MemoryGuard && MemoryBudget.IsLargeEnoughForGuard(memory.Bytes));
 }

@@ -11,7 +11,7 @@ namespace RedisInfra.Components;
 internal static class ServerRules
 {
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
-    public static void Check(RedisServerArgs args, string name, BackupTopology topology, Violations violations)
+    public static void Check(RedisServerTopologyArgs args, string name, BackupTopology topology, Violations violations)
     {
         CheckPodsAndPasswords(args, name, violations);
         DefaultUser(args, violations);
@@ -31,7 +31,7 @@ internal static class ServerRules
         UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
     }
 
-    public static void CheckFeatures(RedisComponentArgs args, string name, Violations violations)
+    public static void CheckFeatures(RedisTopologyArgs args, string name, Violations violations)
     {
         MonitoringRules.Check(args.Monitoring, violations);
         BackupRules.Check(args.Backups, name, args.Servers, violations);
@@ -47,20 +47,24 @@ internal static class ServerRules
     public static void Check(IRedisServer server, Input<string> image, BackupTopology topology, Violations violations)
     {
         var prefix = server.Prefix;
-        Persistence(prefix, server.Persistence, violations);
-        Modules(prefix, server.Modules, image, violations);
-        ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, violations);
+        Persistence(prefix, server.Args.Persistence, violations);
+        Modules(prefix, server.Args.Modules, image, violations);
+        ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.Args.AllowDataLoss, violations);
         ValueRules.Resources(
-            $"{prefix}Resources", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources,
+            $"{prefix}Resources", "Redis", ServerDefaults.MinMemoryMebibytes, server.Args.Resources,
             violations);
-        violations.RequireRange(
-            $"{prefix}MaxMemoryPercent", server.MaxMemoryPercent, 10, 90,
-            "Redis needs the rest of the memory limit for buffers and copies.");
+        if (server.Args.MaxMemoryPercent is { } percent)
+        {
+            violations.RequireRange(
+                $"{prefix}MaxMemoryPercent", percent, 10, 90,
+                "Redis needs the rest of the memory limit for buffers and copies.");
+        }
+
         DirectiveRules.Check(server, topology, violations);
-        StorageRules.Check(prefix, server.Storage, violations);
+        StorageRules.Check(prefix, server.Args.Storage, violations);
     }
 
-    private static void DefaultUser(RedisServerArgs args, Violations violations)
+    private static void DefaultUser(RedisServerTopologyArgs args, Violations violations)
     {
         if (args.DefaultUser)
             return;
@@ -106,17 +110,17 @@ internal static class ServerRules
     /// <summary>Warns if the volume is too small for the files of a full server. NFS doesn't enforce a size.</summary>
     public static void WarnOfStorage(IRedisServer server, Violations violations)
     {
-        var writesFiles = !server.Persistence.IsNone || server.HasReplicas;
-        if (!writesFiles || server.Storage is DataStorage.Nfs)
+        var writesFiles = !server.Args.Persistence.IsNone || server.HasReplicas;
+        if (!writesFiles || server.Args.Storage is RedisStorage.Nfs)
             return;
 
         violations.Check<ServerConfigValues>(
             ServerConfig.ValuesOf(server),
-            config => violations.Check(VolumeBuilder.SizeOf(server.Storage), size => Compare(config.Budget, size)));
+            config => violations.Check(VolumeBuilder.SizeOf(server.Args.Storage), size => Compare(config.Budget, size)));
 
         void Compare(MemoryBudget budget, string declared)
         {
-            var files = MemoryBudget.Files(budget.Data, persists: !server.Persistence.IsNone);
+            var files = MemoryBudget.Files(budget.Data, persists: !server.Args.Persistence.IsNone);
             if (!Quantity.TryParse(declared, out var size) || files <= size.Bytes)
                 return;
             violations.Add(

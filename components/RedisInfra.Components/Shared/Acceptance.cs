@@ -12,7 +12,7 @@ internal static class Acceptance
     /// created, because the namespace of the result only becomes known when all inputs are accepted.
     /// </summary>
     public static ComponentTarget Accept(
-        this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
+        this ComponentResource component, Violations rules, RedisInfraArgs args, ComponentResourceOptions? options)
     {
         if (options?.RetainOnDelete is true)
         {
@@ -70,9 +70,9 @@ internal static class Acceptance
         }
     }
 
-    private static bool NeedsFinalBackup(ComponentArgs args) =>
-        args is RedisComponentArgs { Backups.BeforeChanges: true } redis
-        && redis.Servers.Any(server => server.LosesDataWhenDeleted);
+    private static bool NeedsFinalBackup(RedisInfraArgs args) =>
+        args is RedisTopologyArgs { Backups.BeforeChanges: true } redis
+        && redis.Servers.Any(server => server.Args.LosesDataWhenDeleted);
 
     /// <summary>
     /// Pulumi shows a ResourceException as an error of the component, without a stack trace. All other exceptions

@@ -14,7 +14,7 @@ namespace RedisInfra.Components;
 /// The namespace. It is known only after all inputs are validated, so no object is created from refused inputs.
 /// </param>
 /// <param name="Access">Access to the Kubernetes cluster.</param>
-internal sealed record ComponentTarget(ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access);
+internal sealed record ComponentTarget(ComponentResource Parent, Output<string> Namespace, RedisKubernetesArgs Access);
 
 /// <summary>
 /// What all builders of a component's children need. A component has one scope, which collects the children while the
@@ -41,7 +41,7 @@ internal abstract class ComponentScope(ComponentTarget target)
     /// <summary>The component.</summary>
     public ComponentResource Parent => target.Parent;
 
-    public abstract ComponentArgs Args { get; }
+    public abstract RedisInfraArgs Args { get; }
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
     public string Subject => $"{Parent.GetType().Name} \"{Parent.GetResourceName()}\"";
@@ -56,7 +56,7 @@ internal abstract class ComponentScope(ComponentTarget target)
     public Output<string> Namespace => target.Namespace;
 
     /// <inheritdoc cref="ComponentTarget.Access"/>
-    public KubernetesAccessArgs Access => target.Access;
+    public RedisKubernetesArgs Access => target.Access;
 
     /// <summary>The part of a Service's full DNS name after its own name: "prod.svc.cluster.local".</summary>
     public Output<string> NamespaceDomain => Output.Format($"{Namespace}.svc.{Args.ClusterDomain}");

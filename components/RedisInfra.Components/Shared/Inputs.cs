@@ -51,6 +51,8 @@ internal static class Inputs
         return text;
     }
 
+    public static Input<int>? Optional(int? number) => number is { } value ? value : (Input<int>?)null;
+
     /// <summary>The value, which also depends on the resources of <paramref name="other"/>.</summary>
     public static Output<T> After<T, TOther>(this Output<T> value, Output<TOther> other) =>
         Output.Tuple(value, other).Apply(pair => pair.Item1);

@@ -135,7 +135,7 @@ internal sealed class Inventory
         var names = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var server in Servers)
         {
-            var declared = await Inputs.KnownAsync(server.UnsupportedConfig).ConfigureAwait(false);
+            var declared = await Inputs.KnownAsync(server.Args.UnsupportedConfig).ConfigureAwait(false);
             names.UnionWith(declared?.Keys ?? []);
         }
 

@@ -24,7 +24,7 @@ internal static class StackCluster
     public static string? Namespace => Setting("namespace");
 
     /// <summary>The cluster of the default Kubernetes provider.</summary>
-    public static KubernetesAccessArgs Access => new()
+    public static RedisKubernetesArgs Access => new()
     {
         Context = Inputs.Optional(Context),
         Kubeconfig = AsSecretIfContent(Inputs.Optional(Kubeconfig)),
@@ -45,8 +45,8 @@ internal static class StackCluster
     /// settings of an explicit provider and the providers of a parent can't be seen: they are checked during the
     /// deployment.
     /// </summary>
-    public static KubernetesAccessArgs AccessOf(
-        KubernetesAccessArgs declared, ComponentResourceOptions? options, Violations rules)
+    public static RedisKubernetesArgs AccessOf(
+        RedisKubernetesArgs declared, ComponentResourceOptions? options, Violations rules)
     {
         var isExplicit = options?.Provider is KubernetesProvider
             || options?.Providers.Any(provider => provider is KubernetesProvider) is true;

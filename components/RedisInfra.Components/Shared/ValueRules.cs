@@ -48,7 +48,7 @@ internal static class ValueRules
         foreach (var word in Consent.Invalid(words))
         {
             violations.AddMalformed(
-                field, word, $"the code of a change or \"{Consent.Always}\"",
+                field, word, "a consent code",
                 "Remove this value, and run a preview. If the change would lose data, the refusal names its code. See "
                 + Docs.Link("docs/reference/changes.md#allow-a-change."));
         }

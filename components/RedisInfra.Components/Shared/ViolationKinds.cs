@@ -20,10 +20,6 @@ internal static class ViolationKinds
         violations.AddOutOfRange(argument, value, isTooSmall: value < min, reason, remedy);
     }
 
-    public static void RequireRange(
-        this Violations violations, string argument, Input<int>? input, int min, int max, string? reason = null) =>
-        violations.Check(input, value => violations.RequireRange(argument, value, min, max, reason));
-
     public static void RequireAtLeast(
         this Violations violations, string argument, int value, int min, string? reason = null)
     {

@@ -13,7 +13,7 @@ public sealed class RedisStandalone : RedisComponent
 
     /// <summary>Declares the server. A preview shows what a crash can lose.</summary>
     /// <param name="name">
-    /// The Pulumi name, and the default of <see cref="ComponentArgs.Name"/>. It must be unique in the stack, so derive
+    /// The Pulumi name, and the default of <see cref="RedisInfraArgs.Name"/>. It must be unique in the stack, so derive
     /// it from the name of your own component, if there is one: <c>$"{name}-cache"</c>.
     /// </param>
     /// <param name="args">The settings.</param>
@@ -27,7 +27,7 @@ public sealed class RedisStandalone : RedisComponent
         var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         this.Warn(RedisStandaloneValidation.Warn(name, args));
         var scope = new RedisStandaloneScope(args, target);
-        var dataLoss = Components.DataLoss.From(args.Storage, args.Persistence).Text;
+        var dataLoss = DataLoss.From(args.Server.Storage, args.Server.Persistence).Text;
         Log.Info($"{scope.Subject}: {dataLoss}.", this);
 
         RedisStandalonePreflight.Declare(scope, options);
@@ -49,14 +49,9 @@ public sealed class RedisStandalone : RedisComponent
 
         var bindings = ServiceBinding.Create(users, scope.Name, scope.Credentials.Port);
         Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
-        DataLoss = Output.Create(dataLoss);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
-
-    /// <summary>A description of the acknowledged writes that a crash can lose.</summary>
-    [Output("dataLoss")]
-    public Output<string> DataLoss { get; private set; } = null!;
 
     private static PodCredentials DeclareCredentials(RedisStandaloneScope scope, ServerUsers users) =>
         PodCredentials.Declare(scope, new CredentialsContent
@@ -70,8 +65,8 @@ public sealed class RedisStandalone : RedisComponent
     private static void DeclareMonitoring(RedisStandaloneScope scope, Resource server)
     {
         var monitored = new MonitoredServers(
-            Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Args.Persistence.IsNone);
-        string[] pvcs = scope.Args.Storage is DataStorage.Claims ? [scope.PvcName] : [];
+            Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Args.Server.Persistence.IsNone);
+        string[] pvcs = scope.Args.Server.Storage is RedisStorage.Claims ? [scope.PvcName] : [];
         var watched = MonitoringSpec.Servers(scope.Name, monitored, Exporter.Route(scope, scope.Host));
         MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched.WithVolumes(pvcs), server);
     }

@@ -1,7 +1,7 @@
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="RedisStandalone"/>.</summary>
-public sealed class RedisStandaloneArgs : RedisServerArgs
+public sealed class RedisStandaloneArgs : RedisServerTopologyArgs
 {
     /// <summary>The kind of workload that runs the pod. It can't be changed later.</summary>
     /// <value>
@@ -30,7 +30,7 @@ public enum RedisStandaloneWorkload
     /// A Deployment with the strategy Recreate, which stops the old pod before it starts the new one. If a node can't
     /// be reached, the old pod may still run there. The new pod then waits for the lease in the data folder:
     /// see docs/runbooks/volumes.md. Kubernetes restarts this pod by itself, so the server needs persistence on
-    /// PVCs or NFS, unless <see cref="RedisServerArgs.AllowDataLoss"/> has "always".
+    /// PVCs or NFS, unless <see cref="RedisServerArgs.Cache"/> is set.
     /// </summary>
     Deployment,
 }

@@ -15,8 +15,7 @@ internal static class RedisStandalonePreflight
         // A single server has no peers to find by their full DNS names.
         preflight.Needs.ClusterDomain = null;
         preflight.AddService("Service", args.Service, scope.Name);
-        preflight.AddStorage("", args.Storage);
-        preflight.Nfs.AddStorage("", args.Storage, [scope.Folder], args.EffectiveResources);
+        preflight.AddStorage(args, [scope.Folder]);
         preflight.AddGroup(new(GroupKind.SingleServers, scope.Name, Shards: 1, Copies: 1));
 
         // The other kind of workload has another pod, and another folder on the volume.

@@ -4,7 +4,7 @@ using RedisInfra.Contract.Backups.Format;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of a single server's objects need.</summary>
-internal sealed class RedisStandaloneScope(RedisStandaloneArgs args, ComponentTarget target) : RedisScope(target)
+internal sealed class RedisStandaloneScope(RedisStandaloneArgs args, ComponentTarget target) : TopologyScope(target)
 {
     public override RedisStandaloneArgs Args => args;
 

@@ -1,5 +1,4 @@
 using RedisInfra.Contract.Backups.Format;
-using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
@@ -17,22 +16,21 @@ internal static class RedisStandaloneValidation
         ServerRules.Check(args, name, BackupTopology.Standalone, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Workload == RedisStandaloneWorkload.Deployment
-            && args.Storage is DataStorage.Nfs { ExportPerMember: true })
+            && args.Server.Storage is RedisStorage.Nfs { ExportPerMember: true })
         {
             violations.AddConflict(
-                "Storage.ExportPerMember", "`Workload` is `Deployment`",
+                "Server.Storage.ExportPerMember", "`Workload` is `Deployment`",
                 "The names of a Deployment's pods change, so exports can't be named after them.",
-                "Set `Workload` to `StatefulSet`, or `Storage.ExportPerMember` to false.");
+                "Set `Workload` to `StatefulSet`, or `Server.Storage.ExportPerMember` to false.");
         }
 
-        var keepsData = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone;
-        var mayLoseData = args.AllowDataLoss.Contains(Consent.Always);
-        if (args.Workload == RedisStandaloneWorkload.Deployment && !keepsData && !mayLoseData)
+        var keepsData = args.Server.Storage is not RedisStorage.Ephemeral && !args.Server.Persistence.IsNone;
+        if (args.Workload == RedisStandaloneWorkload.Deployment && !keepsData && !args.Server.Cache)
         {
             violations.Add(
                 ArgumentErrors.Conflict, "Workload", "A Deployment needs persistence on PVCs or NFS.",
                 "Kubernetes restarts its pod at any change of the template, and that would lose all keys.",
-                "Set `Workload` to `StatefulSet`, or add \"always\" to `AllowDataLoss` for a cache.");
+                "Set `Workload` to `StatefulSet`, or set `Server.Cache` if the keys can be computed again.");
         }
 
         return violations;
@@ -42,17 +40,17 @@ internal static class RedisStandaloneValidation
     public static Violations Warn(string resourceName, RedisStandaloneArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (args.Storage is DataStorage.Ephemeral && !args.Persistence.IsNone)
+        if (args.Server.Storage is RedisStorage.Ephemeral && !args.Server.Persistence.IsNone)
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, "Storage", "The server saves its data to ephemeral storage.",
+                ArgumentErrors.DataOnlyInPods, "Server.Storage", "The server saves its data to ephemeral storage.",
                 "The data is lost with the pod.", "Use PVCs or NFS, or turn persistence off for a cache.");
         }
 
-        if (args.Storage is not DataStorage.Ephemeral && args.Persistence.IsNone)
+        if (args.Server.Storage is not RedisStorage.Ephemeral && args.Server.Persistence.IsNone)
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, "Persistence",
+                ArgumentErrors.DataOnlyInPods, "Server.Persistence",
                 "The server has a volume, but no persistence.",
                 cause: "Nothing is written to the volume, and an old snapshot on the volume is loaded at every "
                     + "start.",

@@ -18,7 +18,7 @@ internal static class RedisStandaloneWorkloads
         var args = scope.Args;
         var config = ServerConfig.Declare(scope, args);
         var account = PodBuilder.Account(scope);
-        var data = new ServerVolume(args.Storage, scope.LabelsOf("volume"))
+        var data = new ServerVolume(args.Server.Storage, scope.LabelsOf("volume"))
         {
             SharedPvc = scope.PvcName,
             FixedFolder = scope.Folder,
@@ -30,7 +30,7 @@ internal static class RedisStandaloneWorkloads
         {
             Kind = $"{args.Workload}",
             Volumes = [data],
-            Persists = args.Storage is not DataStorage.Ephemeral && !args.Persistence.IsNone,
+            Persists = args.Server.Storage is not RedisStorage.Ephemeral && !args.Server.Persistence.IsNone,
         };
         scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
@@ -60,7 +60,7 @@ internal static class RedisStandaloneWorkloads
     private static IReadOnlyList<Resource> DeclareVolume(RedisStandaloneScope scope, ServerVolume data)
     {
         var labels = data.PvcLabels;
-        if (data.Storage is not DataStorage.Claims storage)
+        if (data.Storage is not RedisStorage.Claims storage)
             return data.Exports(scope, labels, scope.Name, [scope.Folder]);
 
         var spec = VolumeBuilder.ToDeclaredPvc(scope.PvcName, storage)

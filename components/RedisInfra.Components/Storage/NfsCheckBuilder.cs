@@ -30,10 +30,10 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     /// </param>
     /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
     public void AddStorage(
-        string prefix, DataStorage storage, IEnumerable<string> folders, ContainerResources resources,
+        string prefix, RedisStorage storage, IEnumerable<string> folders, ContainerResources resources,
         (string Name, IEnumerable<string> Groups)? pool = null, string key = ImmutableKeys.Storage)
     {
-        if (storage is not DataStorage.Nfs nfs)
+        if (storage is not RedisStorage.Nfs nfs)
             return;
 
         Add($"{prefix}Storage", nfs, folders);
@@ -48,7 +48,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     public void AddBackups(RedisBackupTarget target)
     {
         if (target is RedisBackupTarget.Nfs nfs)
-            Add("Backups.To", new DataStorage.Nfs { Server = nfs.Server, Path = nfs.Path }, folders: []);
+            Add("Backups.To", new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path }, folders: []);
     }
 
     /// <summary>Declares the check; null if the component needs none.</summary>
@@ -64,7 +64,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
         return new NfsCheck(scope.ChildName(PodLayout.NfsCheckCommand), args, scope.Child(preflight));
     }
 
-    private void Add(string argument, DataStorage.Nfs nfs, IEnumerable<string> folders)
+    private void Add(string argument, RedisStorage.Nfs nfs, IEnumerable<string> folders)
     {
         var size = Inputs.Text(nfs.Size.AsQuantity())!.ToOutput();
         var values = Output.Tuple(nfs.Server.ToOutput(), nfs.Path.ToOutput(), size, nfs.MountOptions.ToOutput());

@@ -10,7 +10,7 @@ namespace RedisInfra.Components;
 internal static class NfsExport
 {
     /// <summary>Declares the volume and its PVC. When both are deleted, the files stay on the server.</summary>
-    public static IReadOnlyList<Resource> Create(ComponentScope scope, DataStorage.Nfs nfs, NfsPair pair)
+    public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
         var name = VolumeName(scope, nfs, pair);
         var volume = new PersistentVolume(
@@ -47,11 +47,11 @@ internal static class NfsExport
         VolumeBuilder.PvcTemplate(name, labels, AccessMode, "1Gi", "");
 
     /// <summary>The location of the members' folders: "server:/path".</summary>
-    public static Output<string> Location(DataStorage.Nfs nfs) =>
+    public static Output<string> Location(RedisStorage.Nfs nfs) =>
         Output.Tuple(nfs.Server.ToOutput(), nfs.Path.ToOutput()).Apply(parts => $"{parts.Item1}:{parts.Item2}");
 
     /// <summary>The location of a member's files: "server:/path/member".</summary>
-    public static Output<string> Location(DataStorage.Nfs nfs, string member) =>
+    public static Output<string> Location(RedisStorage.Nfs nfs, string member) =>
         Location(nfs).Apply(export => Below(export, member));
 
     private const string AccessMode = "ReadWriteMany";
@@ -62,7 +62,7 @@ internal static class NfsExport
     /// export gets another name, so Pulumi replaces the PVC, too, and deletes the old volume last. With the same name,
     /// Pulumi would delete the volume first, and wait forever, because Kubernetes keeps a volume that has a PVC.
     /// </summary>
-    private static Output<string> VolumeName(ComponentScope scope, DataStorage.Nfs nfs, NfsPair pair)
+    private static Output<string> VolumeName(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
         var location = nfs.ExportPerMember && pair.Member is { } member ? Location(nfs, member) : Location(nfs);
         return Output.Format($"{scope.Namespace}-{pair.Volume}-{location.Apply(Digest)}");
@@ -73,7 +73,7 @@ internal static class NfsExport
     private static string Below(string path, string folder) => $"{path.TrimEnd('/')}/{folder}";
 
     private static PersistentVolumeSpecArgs VolumeSpec(
-        DataStorage.Nfs nfs, Input<string> pvcNamespace, NfsPair pair) => new()
+        RedisStorage.Nfs nfs, Input<string> pvcNamespace, NfsPair pair) => new()
         {
             AccessModes = { AccessMode },
             Capacity = { ["storage"] = Inputs.Text(nfs.Size.AsQuantity())! },

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// <summary>A volume of each server of a StatefulSet: a PVC, an NFS export or a folder of the pod.</summary>
 /// <param name="Storage">The declared storage.</param>
 /// <param name="PvcLabels">The labels of the servers' PVCs.</param>
-internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, string> PvcLabels)
+internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> PvcLabels)
 {
     /// <summary>The name of the volume and of the PVC template. The volume is mounted at /NAME.</summary>
     public string Name { get; init; } = VolumeBuilder.DataVolume;
@@ -33,16 +33,16 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
     /// </summary>
     public PersistentVolumeClaimArgs? PvcTemplate => Storage switch
     {
-        DataStorage.Claims pvcs =>
+        RedisStorage.Claims pvcs =>
             VolumeBuilder.PvcTemplate(Name, PvcLabels, "ReadWriteOnce", pvcs.Size, pvcs.StorageClass),
-        DataStorage.Nfs when SharedPvc is null => NfsExport.PvcTemplate(Name, PvcLabels),
+        RedisStorage.Nfs when SharedPvc is null => NfsExport.PvcTemplate(Name, PvcLabels),
         _ => null,
     };
 
     /// <summary>The volume of the pod; null if it comes from the PVC template.</summary>
     public VolumeArgs? PodVolume => Storage switch
     {
-        DataStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
+        RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
         _ when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
         _ => null,
     };
@@ -53,8 +53,8 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
         get
         {
             var mount = new VolumeMountArgs { Name = Name, MountPath = $"/{Name}" };
-            var isSharedExport = Storage is DataStorage.Nfs { ExportPerMember: false };
-            if (FixedFolder is not null && (isSharedExport || Storage is DataStorage.Claims))
+            var isSharedExport = Storage is RedisStorage.Nfs { ExportPerMember: false };
+            if (FixedFolder is not null && (isSharedExport || Storage is RedisStorage.Claims))
                 mount.SubPath = FixedFolder;
             else if (isSharedExport)
                 mount.SubPathExpr = Folder;
@@ -66,8 +66,8 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
     public Output<DataVolume> Describe()
     {
         var volume = new DataVolume(Name);
-        if (Storage is not DataStorage.Ephemeral ephemeral)
-            return Output.Create(volume with { IsOnNfs = Storage is DataStorage.Nfs, SharedClaim = SharedPvc });
+        if (Storage is not RedisStorage.Ephemeral ephemeral)
+            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedPvc });
         var folder = volume with { IsEphemeral = true };
         return ephemeral.SizeLimit?.AsQuantity().Apply(limit => folder with { SizeLimit = limit.Bytes })
             ?? Output.Create(folder);
@@ -81,7 +81,7 @@ internal sealed record ServerVolume(DataStorage Storage, Dictionary<string, stri
     public IReadOnlyList<Resource> Exports(
         ComponentScope scope, Dictionary<string, string> volumeLabels, string workload, IEnumerable<string> pods)
     {
-        if (Storage is not DataStorage.Nfs nfs)
+        if (Storage is not RedisStorage.Nfs nfs)
             return [];
         if (SharedPvc is { } pvc)
             return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels, FixedFolder));

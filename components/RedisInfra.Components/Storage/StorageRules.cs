@@ -2,7 +2,7 @@ using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 
-/// <summary>The rules for <see cref="DataStorage"/>.</summary>
+/// <summary>The rules for <see cref="RedisStorage"/>.</summary>
 internal static class StorageRules
 {
     public const int MinMebibytes = 16;
@@ -10,11 +10,11 @@ internal static class StorageRules
     /// <param name="prefix">The text before "Storage" in the argument's name.</param>
     /// <param name="storage">The storage.</param>
     /// <param name="violations">Receives the findings.</param>
-    public static void Check(string prefix, DataStorage storage, Violations violations)
+    public static void Check(string prefix, RedisStorage storage, Violations violations)
     {
-        var size = storage is DataStorage.Ephemeral ? "SizeLimit" : "Size";
+        var size = storage is RedisStorage.Ephemeral ? "SizeLimit" : "Size";
         ValueRules.Size($"{prefix}Storage.{size}", "a volume", MinMebibytes, VolumeBuilder.SizeOf(storage), violations);
-        if (storage is not DataStorage.Nfs nfs)
+        if (storage is not RedisStorage.Nfs nfs)
             return;
         violations.Check(nfs.Server, server => CheckServer(prefix, server, violations));
         violations.Check(nfs.Path, path => CheckPath(prefix, path, violations));

@@ -35,7 +35,7 @@ internal static class VolumeBuilder
     }
 
     /// <summary>A volume in a folder of the pod.</summary>
-    public static VolumeArgs Folder(string name, DataStorage.Ephemeral ephemeral)
+    public static VolumeArgs Folder(string name, RedisStorage.Ephemeral ephemeral)
     {
         var folder = new EmptyDirVolumeSourceArgs();
         if (Inputs.Text(ephemeral.SizeLimit?.AsQuantity()) is { } limit)
@@ -60,13 +60,13 @@ internal static class VolumeBuilder
     /// <param name="second">The storage of the members' second volumes, or null without such volumes.</param>
     /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
-        ComponentScope scope, Dictionary<string, string> pvcLabels, DataStorage storage,
-        DataStorage? second = null, Output<string>? caSecret = null)
+        ComponentScope scope, Dictionary<string, string> pvcLabels, RedisStorage storage,
+        RedisStorage? second = null, Output<string>? caSecret = null)
     {
         var target = scope.Kubernetes;
         if (caSecret is not null)
             target.CaSecret = caSecret;
-        if ((storage as DataStorage.Claims ?? second as DataStorage.Claims) is { } pvcs)
+        if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } pvcs)
         {
             target.PvcPolicy = pvcs.RetentionPolicy == RedisRetentionPolicy.Delete ? "delete" : "retain";
             target.PvcSelector = Labels.PvcSelector(pvcLabels);
@@ -76,15 +76,15 @@ internal static class VolumeBuilder
     }
 
     /// <summary>The declared size; null if none is declared.</summary>
-    public static Input<string>? SizeOf(DataStorage storage) => storage switch
+    public static Input<string>? SizeOf(RedisStorage storage) => storage switch
     {
-        DataStorage.Claims pvcs => pvcs.Size,
-        DataStorage.Nfs nfs => nfs.Size,
-        DataStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
+        RedisStorage.Claims pvcs => pvcs.Size,
+        RedisStorage.Nfs nfs => nfs.Size,
+        RedisStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
         _ => throw new InvalidOperationException($"bug in RedisInfra: storage {storage.GetType().Name} is not handled"),
     };
 
-    public static Output<DeclaredPvc> ToDeclaredPvc(string name, DataStorage.Claims storage) => Output
+    public static Output<DeclaredPvc> ToDeclaredPvc(string name, RedisStorage.Claims storage) => Output
         .Tuple(Inputs.Text(storage.Size.AsQuantity())!.ToOutput(), Inputs.OrNull(storage.StorageClass?.ToOutput()))
         .Apply(values => new DeclaredPvc(name, values.Item1, values.Item2));
 }

@@ -27,14 +27,14 @@ public sealed class RedisTakeoverArgs : ResourceArgs
     /// <summary>A nutcracker.yml with the old servers.</summary>
     /// <value>A path, relative to the project; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? NutcrackerFile { get; set; }
+    public Input<string>? NutcrackerFile { get; set; }
 
     /// <summary>
     /// The RedisInfra deployment to take over. You don't have to give a password or TLS settings for it.
     /// </summary>
     /// <value>Its name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? Deployment { get; set; }
+    public Input<string>? Deployment { get; set; }
 
     /// <summary>The namespace of the source, which is the Redis that is taken over.</summary>
     /// <value>The namespace of this deployment unless set.</value>
@@ -44,12 +44,12 @@ public sealed class RedisTakeoverArgs : ResourceArgs
     /// <summary>The twemproxy pool to take over from the nutcracker.yml or from the other deployment.</summary>
     /// <value>Its name; the only pool unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? Pool { get; set; }
+    public Input<string>? Pool { get; set; }
 
     /// <summary>The master that the old Sentinels watch.</summary>
     /// <value>Its name; the only master unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public string? MasterName { get; set; }
+    public Input<string>? MasterName { get; set; }
 
     /// <summary>The ACL user that reads the old servers. It needs ACL permissions for all keys and commands.</summary>
     /// <value>The default user unless set.</value>

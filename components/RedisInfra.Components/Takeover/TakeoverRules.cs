@@ -10,7 +10,7 @@ internal static class TakeoverRules
     private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(60);
 
-    public static void Check(RedisComponentArgs args, string name, Violations violations)
+    public static void Check(RedisTopologyArgs args, string name, Violations violations)
     {
         foreach (var alias in args.ServiceAliases)
             CheckAlias(alias, name, violations);
@@ -28,7 +28,7 @@ internal static class TakeoverRules
         violations.RequireRange(
             "Takeover.MaxPause", source.MaxPause, s_minPause, s_maxPause,
             "The pause must be shorter than the timeout of the clients.");
-        if (args.Servers is not [{ Restore: null }])
+        if (args.Servers is not [{ Args.Restore: null }])
         {
             violations.AddConflict(
                 "Takeover", args.Servers.Count > 1 ? "there are several pools" : "a restore is declared",

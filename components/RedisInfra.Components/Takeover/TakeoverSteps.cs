@@ -10,7 +10,7 @@ namespace RedisInfra.Components;
 /// Declares the takeover and the aliases of a component. The check comes before the servers. The takeover comes when
 /// everything else works, and before the outputs that let new clients in.
 /// </summary>
-internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destination)
+internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination destination)
 {
     private static readonly Version s_firstRedisWithFieldExpiry = new(7, 4);
     private static readonly Version s_firstValkeyWithFieldExpiry = new(9, 0);
@@ -18,7 +18,7 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
     /// <summary>
     /// Declares the check, if a takeover is declared. It waits for all earlier children, and later ones wait for it.
     /// </summary>
-    public static TakeoverSteps DeclareCheck(RedisScope scope, TakeoverDestination destination)
+    public static TakeoverSteps DeclareCheck(TopologyScope scope, TakeoverDestination destination)
     {
         var steps = new TakeoverSteps(scope, destination);
         if (scope.Args.Takeover is { } source)
@@ -41,7 +41,7 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
     /// <param name="plainPort">The port without TLS.</param>
     /// <param name="tlsTarget">The pods' port with TLS; null if it is the same as the Service's port.</param>
     public static AliasRoute RouteOf(
-        RedisScope scope, string service, Dictionary<string, string> selector, string podPort = "redis",
+        TopologyScope scope, string service, Dictionary<string, string> selector, string podPort = "redis",
         int plainPort = ServerDefaults.Port, int? tlsTarget = null)
     {
         var name = podPort == "sentinel" ? podPort : "redis";
@@ -98,21 +98,13 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
         });
 
     private Output<TakeoverRequest> Request(RedisTakeoverArgs source) => Output
-        .Tuple(
-            source.Namespace?.ToOutput() ?? scope.Namespace, Inputs.OrNull(source.Service?.ToOutput()),
-            source.Nodes.ToOutput(), Inputs.OrNull(source.User?.ToOutput()),
-            Inputs.OrNull(source.TlsSecretName?.ToOutput()), Target())
+        .Tuple(Source(source), source.Nodes.ToOutput(), OrNull(source.User), OrNull(source.TlsSecretName), Target())
         .Apply(values =>
         {
-            var (ns, service, nodes, user, tlsSecret, target) = values;
-            return new TakeoverRequest(ns)
+            var (request, nodes, user, tlsSecret, target) = values;
+            return request with
             {
-                Service = service,
                 Nodes = nodes,
-                NutcrackerFile = source.NutcrackerFile,
-                Deployment = source.Deployment,
-                Pool = source.Pool,
-                MasterName = source.MasterName,
                 User = user,
                 Tls = source.Tls,
                 TlsSecret = tlsSecret,
@@ -122,6 +114,24 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
                 AllowDataLoss = scope.AllowDataLoss ?? "",
                 MaxPause = source.MaxPause,
                 Target = target,
+            };
+        });
+
+    /// <summary>The part of the request that names the old installation.</summary>
+    private Output<TakeoverRequest> Source(RedisTakeoverArgs source) => Output
+        .Tuple(
+            source.Namespace?.ToOutput() ?? scope.Namespace, OrNull(source.Service), OrNull(source.NutcrackerFile),
+            OrNull(source.Deployment), OrNull(source.Pool), OrNull(source.MasterName))
+        .Apply(values =>
+        {
+            var (ns, service, file, deployment, pool, masterName) = values;
+            return new TakeoverRequest(ns)
+            {
+                Service = service,
+                NutcrackerFile = file,
+                Deployment = deployment,
+                Pool = pool,
+                MasterName = masterName,
             };
         });
 
@@ -151,17 +161,19 @@ internal sealed class TakeoverSteps(RedisScope scope, TakeoverDestination destin
             ReplicasPerShard = destination.ReplicasPerShard,
             Memory = config.Budget.Data * destination.Shards,
             Databases = config.DatabasesIn(destination.Topology),
-            Policy = destination.Server.MaxMemoryPolicy.Word(),
-            Modules = [.. destination.Server.Modules.Select(module => module.Name)],
+            Policy = destination.Server.Args.MaxMemoryPolicy.Word(),
+            Modules = [.. destination.Server.Args.Modules.Select(module => module.Name)],
             MayHaveOtherTypes = version is null || (!isValkey && version.Major >= 8),
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
             HasOwnCa = args.Tls is { SecretName: null, Issuer: null },
             MasterName = destination.MasterName,
             Users = [.. args.Users.Select(user => user.Name)],
             SentinelUsers = [.. destination.SentinelUsers.Select(user => user.Name)],
-            HasDefaultUser = args is not RedisServerArgs { DefaultUser: false },
+            HasDefaultUser = args.HasDefaultUser,
         };
     }
+
+    private static Output<string?> OrNull(Input<string>? text) => Inputs.OrNull(text?.ToOutput());
 
     private static Output<string> AsSecret(Input<string>? password) => Output.CreateSecret(Inputs.Text(password));
 

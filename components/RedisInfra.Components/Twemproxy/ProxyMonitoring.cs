@@ -22,9 +22,9 @@ internal static class ProxyMonitoring
     private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)
     {
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
-        var isPersistent = rings.Any(ring => !ring.Args.Persistence.IsNone);
+        var isPersistent = rings.Any(ring => !ring.Args.Server.Persistence.IsNone);
         var pvcs = rings.SelectMany(
-            ring => MonitoringWatch.DataPvcs(ring.Args.Storage, ring.Shards.Select(shard => shard.Pod)));
+            ring => MonitoringWatch.DataPvcs(ring.Args.Server.Storage, ring.Shards.Select(shard => shard.Pod)));
         return MonitoringSpec.Servers(
             scope.Name, new MonitoredServers(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
             Exporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);

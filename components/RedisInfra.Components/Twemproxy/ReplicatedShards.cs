@@ -74,26 +74,17 @@ internal static class ReplicatedShards
         selectors.Add(new(Labels.OwnSelector()) { [Labels.Ring] = ring.WorkloadName });
         // The command restore uses these labels, too, even if no backups are declared.
         selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
-        if (ring.Args.Restore is not null)
+        if (ring.Args.Server.Restore is not null)
             selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Name)));
         return [.. selectors.Select(selector => new RedisClientArgs { PodLabels = Inputs.Map(selector) })];
     }
 
     /// <summary>The arguments of a shard that come from its pool.</summary>
-    public static RedisSentinelArgs ArgsOf(TwemproxyServerPoolArgs pool) => new()
+    public static RedisSentinelArgs ArgsOf(TwemproxyServerPoolArgs pool)
     {
-        Replicas = pool.ReplicasPerShard,
-        Sentinels = Sentinels,
-        Proxy = null,
-        Storage = pool.Storage,
-        Persistence = pool.Persistence,
-        Resources = pool.Resources,
-        Config = pool.Config,
-        UnsupportedConfig = pool.UnsupportedConfig,
-        Modules = pool.Modules,
-        MaxMemoryPercent = pool.MaxMemoryPercent,
-        MemoryGuard = pool.MemoryGuard,
-        MaxMemoryPolicy = pool.MaxMemoryPolicy,
-        AllowDataLoss = pool.AllowDataLoss,
-    };
+        var server = Inputs.Copy(pool.Server);
+        // The pool restores all of its shards at once.
+        server.Restore = null;
+        return new() { Replicas = pool.ReplicasPerShard, Sentinels = Sentinels, Proxy = null, Server = server };
+    }
 }

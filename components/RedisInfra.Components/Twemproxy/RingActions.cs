@@ -16,8 +16,7 @@ internal static class RingActions
         var pool = ring.Args;
         var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), data, group: ring.WorkloadName);
         args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
-        if (Inputs.Joined(pool.AllowDataLoss) is { } consent)
-            args.AllowDataLoss = consent;
+        args.AllowDataLoss = Inputs.Optional(pool.Server.AllowedLosses);
         return args;
     }
 

@@ -30,10 +30,10 @@ internal sealed record RingLayout(string Component, TwemproxyServerPoolArgs Args
     public IReadOnlyList<RingShard> Shards => field ??= [.. Naming.Pods(WorkloadName, Args.Shards).Select(ShardOf)];
 
     /// <summary>The volume of each shard, if the shards have no replicas.</summary>
-    public ServerVolume Data => new(Args.Storage, Labels.Create(Component, Labels.NodeComponent, pool: Name))
+    public ServerVolume Data => new(Args.Server.Storage, Labels.Create(Component, Labels.NodeComponent, pool: Name))
     {
         RolePrefix = $"{Name}-",
-        SharedPvc = Args.Storage is DataStorage.Nfs { ExportPerMember: false } ? $"{WorkloadName}-data" : null,
+        SharedPvc = Args.Server.Storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{WorkloadName}-data" : null,
     };
 
     /// <summary>

@@ -55,7 +55,7 @@ internal static class RingValidation
     public static void Warn(TwemproxyServerPoolArgs pool, Violations violations)
     {
         var prefix = Prefix(pool.Name);
-        var keepsData = pool.Storage is not DataStorage.Ephemeral && !pool.Persistence.IsNone;
+        var keepsData = pool.Server.Storage is not RedisStorage.Ephemeral && !pool.Server.Persistence.IsNone;
         ServerRules.WarnOfStorage(pool, violations);
         if (pool.Timeout is null)
             violations.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");

@@ -79,7 +79,7 @@ internal static class ShardWorkloads
             Group = ring.WorkloadName,
             Guard = pod.Guard,
             Volumes = [data],
-            Persists = !ring.Args.Persistence.IsNone,
+            Persists = !ring.Args.Server.Persistence.IsNone,
         };
     }
 }

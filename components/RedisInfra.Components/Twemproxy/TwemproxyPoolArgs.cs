@@ -1,7 +1,7 @@
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="TwemproxyPool"/>.</summary>
-public sealed class TwemproxyPoolArgs : RedisComponentArgs
+public sealed class TwemproxyPoolArgs : RedisTopologyArgs
 {
     /// <summary>The pools of shards. All use the same proxies, each with its own port.</summary>
     /// <value>1 or more, with different names and ports.</value>

@@ -1,6 +1,5 @@
 using Pulumi;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -30,8 +29,7 @@ internal static class TwemproxyPreflight
     {
         var pool = ring.Args;
         var placement = scope.PlacementOf(Labels.Selector(scope.Name, pool: pool.Name));
-        preflight.AddStorage(RingValidation.Prefix(pool.Name), pool.Storage, ImmutableKeys.StorageOf(pool.Name));
-        AddFolders(preflight.Nfs, ring);
+        AddStorage(preflight, ring);
         preflight.AddPlacement($"shards of pool \"{pool.Name}\"", pool.Shards, placement);
         if (!ring.HasReplicas)
         {
@@ -49,13 +47,11 @@ internal static class TwemproxyPreflight
         }
     }
 
-    private static void AddFolders(NfsCheckBuilder nfs, RingLayout ring)
+    private static void AddStorage(PreflightBuilder preflight, RingLayout ring)
     {
         var shards = ring.Shards.Select(shard => shard.Pod).ToList();
         var folders = ring.Shards.SelectMany(shard => shard.Hosts).Select(host => host.Split('.')[0]);
         var groups = ring.HasReplicas ? shards : [ring.WorkloadName];
-        nfs.AddStorage(
-            RingValidation.Prefix(ring.Name), ring.Args.Storage, folders, ring.Args.EffectiveResources,
-            (ring.WorkloadName, groups), ImmutableKeys.StorageOf(ring.Name));
+        preflight.AddStorage(ring.Args, folders, (ring.WorkloadName, groups));
     }
 }

@@ -1,27 +1,20 @@
 using RedisInfra.Contract.Backups.Format;
-using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of the proxies' and shards' objects need.</summary>
-internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget target) : RedisScope(target)
+internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget target) : TopologyScope(target)
 {
     public override TwemproxyPoolArgs Args => args;
 
-    /// <summary>The word "always" only counts if all pools have it, because they share their Service.</summary>
-    public override string? AllowDataLoss
+    /// <summary>The deployment only is a cache if all pools are, because they share their Service.</summary>
+    public override string? AllowDataLoss => new RedisServerArgs
     {
-        get
-        {
-            var words = Args.Pools.Select(pool => pool.AllowDataLoss).ToList();
-            var isAlways = words.All(ofPool => ofPool.Contains(Consent.Always));
-            var allowed = words.SelectMany(ofPool => ofPool).Distinct()
-                .Where(word => isAlways || word != Consent.Always);
-            return Inputs.Joined([.. allowed]);
-        }
-    }
+        Cache = Args.Pools.All(pool => pool.Server.Cache),
+        AllowDataLoss = [.. Args.Pools.SelectMany(pool => pool.Server.AllowDataLoss).Distinct()],
+    }.AllowedLosses;
 
     public override string NodesRole => "shards";
 

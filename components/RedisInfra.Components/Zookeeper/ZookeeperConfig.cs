@@ -40,7 +40,7 @@ internal static class ZookeeperConfig
     {
         // On ephemeral storage, no server has data to wait for after a stop, or after the only pod was replaced.
         var losesAllPods = scope.Args.Stopped || scope.Args.Servers == 1;
-        var startsAnew = losesAllPods && scope.Args.Storage is DataStorage.Ephemeral;
+        var startsAnew = losesAllPods && scope.Args.Storage is RedisStorage.Ephemeral;
         var formedSize = startsAnew ? 0 : scope.Args.Servers;
         return PodFiles.DeclareMutable(
             scope, "founded", new(scope.FoundedName, scope.LabelsOf("ensemble")),
@@ -58,9 +58,8 @@ internal static class ZookeeperConfig
         });
 
     /// <summary>The heap in MiB.</summary>
-    public static Output<string> HeapMebibytes(ZookeeperEnsembleArgs args) => Output
-        .Tuple(args.EffectiveResources.Memory.ToOutput(), args.HeapPercent.ToOutput())
-        .Apply(pair => (pair.Item1.Bytes / BytesPerMebibyte * pair.Item2 / 100).ToString(CultureInfo.InvariantCulture));
+    public static Output<string> HeapMebibytes(ZookeeperEnsembleArgs args) => args.EffectiveResources.Memory.Apply(
+        memory => (memory.Bytes / BytesPerMebibyte * args.HeapPercent / 100).ToString(CultureInfo.InvariantCulture));
 
     private static Output<string> Render(ZookeeperScope scope)
     {

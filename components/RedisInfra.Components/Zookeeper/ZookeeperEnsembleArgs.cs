@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="ZookeeperEnsemble"/>.</summary>
-public sealed class ZookeeperEnsembleArgs : ComponentArgs
+public sealed class ZookeeperEnsembleArgs : RedisInfraArgs
 {
     /// <summary>The number of servers that vote. It is changed one server at a time.</summary>
     /// <value>1, 3, 5, 7 or 9; 3 unless set, which tolerates one failure.</value>
@@ -16,7 +16,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// </summary>
     /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
-    public DataStorage Storage { get; set; } = new DataStorage.Claims();
+    public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
     /// <summary>
     /// The storage of each server's transaction log. Every write waits for this disk. The kind of storage and its
@@ -26,13 +26,13 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// A separate volume like <see cref="Storage"/> unless set. On a shared NFS export, it is a separate folder.
     /// </value>
     [OnChange(ChangeKind.Refused)]
-    public DataStorage? LogStorage { get; set; }
+    public RedisStorage? LogStorage { get; set; }
 
     /// <summary>
-    /// Allows changes that lose data. Such a change is refused at first, with a message that contains a consent code.
-    /// Put that code here to allow that one change. <c>always</c> allows all such changes.
+    /// Allows a change that loses data. Such a change is refused at first, with a message that contains a consent code.
+    /// Put that code here to allow that one change.
     /// </summary>
-    /// <value>Codes or always; none unless set.</value>
+    /// <value>Consent codes; none unless set.</value>
     [OnChange(ChangeKind.Nothing)]
     public List<string> AllowDataLoss { get; set; } = [];
 
@@ -53,7 +53,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <summary>The percentage of the memory limit for the Java heap, which contains all znodes.</summary>
     /// <value>Percent, 20 to 80; 60 unless set.</value>
     [OnChange(ChangeKind.Restart)]
-    public Input<int> HeapPercent { get; set; } = ZookeeperDefaults.HeapPercent;
+    public int HeapPercent { get; set; } = ZookeeperDefaults.HeapPercent;
 
     /// <summary>
     /// The password of the user <c>super</c>, which can change the voting servers. Clients don't need it. It is always
@@ -90,7 +90,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// </summary>
     /// <value>None unless set. It also enables <see cref="Metrics"/>.</value>
     [OnChange(ChangeKind.Restart)]
-    public MonitoringArgs? Monitoring { get; set; }
+    public RedisMonitoringArgs? Monitoring { get; set; }
 
     /// <summary>The Service for clients.</summary>
     /// <value>ClusterIP unless set.</value>

@@ -14,7 +14,7 @@ internal sealed class ZookeeperScope(ZookeeperEnsembleArgs args, ComponentTarget
 
     public IReadOnlyList<string> Pods => Naming.Pods(Name, Args.Servers);
 
-    public DataStorage LogStorage => Args.LogStorage ?? Args.Storage;
+    public RedisStorage LogStorage => Args.LogStorage ?? Args.Storage;
 
     public bool HasMetrics => Args.Metrics || Args.Monitoring is not null;
 
@@ -35,12 +35,12 @@ internal sealed class ZookeeperScope(ZookeeperEnsembleArgs args, ComponentTarget
 
     public override Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
-    private ServerVolume VolumeOf(string name, DataStorage storage, string folderSuffix) =>
+    private ServerVolume VolumeOf(string name, RedisStorage storage, string folderSuffix) =>
         new(storage, LabelsOf(Labels.ZookeeperComponent))
         {
             Name = name,
             RolePrefix = $"{name}-",
             FolderSuffix = folderSuffix,
-            SharedPvc = storage is DataStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
+            SharedPvc = storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
         };
 }

@@ -71,7 +71,7 @@ internal static class ZookeeperServices
         {
             Product = "ZooKeeper",
         };
-        if (scope.Args.Storage is DataStorage.Claims || scope.LogStorage is DataStorage.Claims)
+        if (scope.Args.Storage is RedisStorage.Claims || scope.LogStorage is RedisStorage.Claims)
             watched = watched.WithVolumes([$"(data|log)-{scope.Name}-[0-9]+"]);
         return scope.Args.Tls?.Issuer is null ? watched : watched.WithCertificate(ServerTls.IssuedName(scope));
     }

@@ -41,7 +41,7 @@ internal static class ZookeeperValidation
             "Servers", args.Servers, 1, ZookeeperDefaults.MaxServers,
             "An even number tolerates no more failures than the odd number below it, and more than "
             + $"{ZookeeperDefaults.MaxServers} servers make writes slow.");
-        if (args is { Storage: DataStorage.Claims data, LogStorage: DataStorage.Claims log }
+        if (args is { Storage: RedisStorage.Claims data, LogStorage: RedisStorage.Claims log }
             && data.RetentionPolicy != log.RetentionPolicy)
         {
             violations.Add(
@@ -50,8 +50,8 @@ internal static class ZookeeperValidation
                 "A server can only use both of its volumes together.", "Use the same policy for both.");
         }
 
-        DataStorage[] volumes = [args.Storage, args.LogStorage ?? args.Storage];
-        if (args.Stopped && volumes.Count(volume => volume is DataStorage.Ephemeral) == 1)
+        RedisStorage[] volumes = [args.Storage, args.LogStorage ?? args.Storage];
+        if (args.Stopped && volumes.Count(volume => volume is RedisStorage.Ephemeral) == 1)
         {
             violations.AddConflict(
                 "Stopped", "only one of the two volumes is ephemeral",
@@ -82,10 +82,10 @@ internal static class ZookeeperValidation
     public static Violations Warn(string resourceName, ZookeeperEnsembleArgs args)
     {
         var violations = new Violations(Where(resourceName));
-        if (args.Storage is DataStorage.Ephemeral || args.LogStorage is DataStorage.Ephemeral)
+        if (args.Storage is RedisStorage.Ephemeral || args.LogStorage is RedisStorage.Ephemeral)
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, args.Storage is DataStorage.Ephemeral ? "Storage" : "LogStorage",
+                ArgumentErrors.DataOnlyInPods, args.Storage is RedisStorage.Ephemeral ? "Storage" : "LogStorage",
                 "The storage is ephemeral.", "All data is lost if a majority of the pods is deleted.",
                 "Use PVCs or NFS.");
         }

@@ -138,6 +138,11 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return Setting.Create("Replicas", Math.Max(Replicas, 1));
         else if (Topology != BackupTopology.Standalone)
             yield return Setting.Create("ReplicasPerShard", Replicas);
+        yield return Setting.OfServer(SizeAndPolicy());
+    }
+
+    private IEnumerable<Setting> SizeAndPolicy()
+    {
         // Leave room for the largest master's maxmemory, or for 1.5 times its data if that is more.
         var data = Source.Masters.Max(
             master => Math.Max(master.Info.Number("maxmemory"), master.Info.DataMemory * 3 / 2));
@@ -148,7 +153,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return new("Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = \"{memory}Mi\" }}");
         yield return new(
             "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
-            $"new DataStorage.Claims {{ Size = \"{disk}Gi\" }}");
+            $"new RedisStorage.Claims {{ Size = \"{disk}Gi\" }}");
         var policy = Source.Masters[0].Info.Text("maxmemory_policy");
         if (policy is "noeviction" or "")
             yield break;

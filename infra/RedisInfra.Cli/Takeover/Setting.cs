@@ -18,8 +18,15 @@ internal sealed record Setting(string Name, string InYaml, string InCode)
         return new(name, $"[{items}]", $"{{ {items} }}");
     }
 
-    public IEnumerable<string> Yaml() =>
-        [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(setting => setting.Yaml()).Select(line => $"  {line}")];
+    /// <summary>The settings of the servers, which only have a group in C#.</summary>
+    public static Setting OfServer(IEnumerable<Setting> settings) =>
+        new("Server", "", "new()") { Key = "", Inner = [.. settings] };
+
+    public IEnumerable<string> Yaml()
+    {
+        var body = Inner.SelectMany(setting => setting.Yaml());
+        return Key == "" ? body : [$"{Key}: {InYaml}".TrimEnd(), .. body.Select(line => $"  {line}")];
+    }
 
     public IEnumerable<string> Code()
     {

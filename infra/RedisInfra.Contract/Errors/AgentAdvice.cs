@@ -32,7 +32,7 @@ public static class AgentAdvice
     /// <summary>Offers a loss of keys, which a cache may also allow once and for all.</summary>
     /// <inheritdoc cref="AllowLoss" path="/param"/>
     public static string AllowLossOfKeys(string loss, string code) =>
-        $"{AllowLoss(loss, code)}. For a cache, the value always allows every such loss";
+        $"{AllowLoss(loss, code)}. For a cache, set cache to true, which allows every such loss";
 
     /// <summary>Offers to overrule a check that may be wrong.</summary>
     /// <param name="loss">

@@ -6,11 +6,11 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Contract.Rollout;
 
 /// <summary>Decides which risks of a change the user has allowed (docs/reference/changes.md). Pure.</summary>
-/// <param name="Allowed">The argument AllowDataLoss: "always" and codes of changes, separated by commas.</param>
+/// <param name="Allowed">The consent codes, and <see cref="Always"/> for a cache, separated by commas.</param>
 /// <param name="Change">The id of the change: see <see cref="Next"/>.</param>
 public sealed record Consent(string Allowed, string Change)
 {
-    /// <summary>The word that allows every loss.</summary>
+    /// <summary>The word that stands for the setting <c>cache</c>, and allows every loss.</summary>
     public const string Always = "always";
 
     /// <summary>The beginning of the codes that decide about existing data folders.</summary>
@@ -30,9 +30,8 @@ public sealed record Consent(string Allowed, string Change)
     /// <param name="declared">Strings that differ when the declaration does.</param>
     public static string Next(string previous, IEnumerable<string> declared) => Hash([previous, .. declared]);
 
-    /// <summary>The words in a value of AllowDataLoss that mean nothing.</summary>
-    public static IEnumerable<string> Invalid(IEnumerable<string> words) =>
-        words.Where(word => word != Always && !IsCode(word));
+    /// <summary>The words that aren't consent codes.</summary>
+    public static IEnumerable<string> Invalid(IEnumerable<string> words) => words.Where(word => !IsCode(word));
 
     /// <summary>Whether a value of AllowDataLoss adopts or discards data folders.</summary>
     public static bool MayApplyToFolders(string allowed) => Words(allowed).Any(word =>

@@ -16,4 +16,7 @@ public static class ImmutableKeys
 
     /// <summary>The key for the storage of one ring of twemproxy.</summary>
     public static string StorageOf(string ring) => $"Storage of {ring}";
+
+    /// <summary>The key for the class of a Service, for as long as its type is LoadBalancer.</summary>
+    public static string LoadBalancerClassOf(string service) => $"LoadBalancerClass of {service}";
 }

@@ -57,7 +57,7 @@ internal static class ComponentFactory
         var violations = new Violations(subject);
         var keys = new ObjectReader(violations, Root, inputs.Json);
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
-        var args = (ComponentArgs)component.Topology.Args();
+        var args = (RedisInfraArgs)component.Topology.Args();
         reader.Fill(args);
         reader.Fill(args.Kubernetes, ClusterKey);
         StackFile.CheckIdleKeys(args, keys);

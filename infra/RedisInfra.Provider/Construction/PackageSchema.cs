@@ -83,7 +83,7 @@ internal sealed class PackageSchema
         var args = component.Topology.Args().GetType();
         _inputs = new Group();
         Add(args, _inputs);
-        _inputs.Properties[ComponentFactory.ClusterKey] = InputOf(args.GetProperty(nameof(ComponentArgs.Kubernetes))!);
+        _inputs.Properties[ComponentFactory.ClusterKey] = InputOf(args.GetProperty(nameof(RedisInfraArgs.Kubernetes))!);
 
         var outputs = new Group();
         foreach (var (name, property) in component.Outputs)
@@ -186,7 +186,7 @@ internal sealed class PackageSchema
             _ when s_scalars.TryGetValue(type, out var scalar) => Scalar(scalar),
             { IsGenericType: true } => GenericTypeOf(type.GetGenericTypeDefinition(), type.GenericTypeArguments[^1]),
             // Kubernetes' own types: a reference to them would make this schema need the Kubernetes provider's schema.
-            _ when type.Assembly != typeof(ComponentArgs).Assembly => new() { ["$ref"] = "pulumi.json#/Any" },
+            _ when type.Assembly != typeof(RedisInfraArgs).Assembly => new() { ["$ref"] = "pulumi.json#/Any" },
             _ => Declare(NameOf(type), type.IsEnum ? ChoiceOf(type) : GroupOf(type), isPlain),
         };
         if (isPlain)

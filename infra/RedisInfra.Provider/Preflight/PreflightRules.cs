@@ -37,6 +37,16 @@ internal static class PreflightRules
 
             var deployed = old.Immutable[argument];
             var declared = needs.Immutable[argument];
+            var text = $"{argument} would change from {deployed} to {declared}.";
+            if (argument.StartsWith(ImmutableKeys.LoadBalancerClassOf(""), StringComparison.Ordinal))
+            {
+                yield return StorageErrors.ImmutableSetting.At(
+                    subject, text, "Kubernetes can't change the class of a load balancer.",
+                    remedy: "Roll back the change. Or give the load balancer and its address up: first run an update "
+                        + "in which the Service has another type.");
+                continue;
+            }
+
             var cause = argument == ImmutableKeys.MasterName
                 ? "Sentinels with different names for the master can't agree on a failover."
                 : "The data would stay behind, and all pods would start without it.";
@@ -44,7 +54,7 @@ internal static class PreflightRules
                 && needs.Nfs.Any(use => use.Key == argument);
             var otherWay = staysOnNfs ? DestructiveAdvice.ChangeExport() : DestructiveAdvice.DestroyDeployment();
             yield return StorageErrors.ImmutableSetting.At(
-                subject, $"{argument} would change from {deployed} to {declared}.", cause,
+                subject, text, cause,
                 remedy: $"Leave it at {deployed}, or declare another deployment with `takeover`: see "
                     + $"docs/how-to/take-over.md#change-the-topology. {otherWay}.");
         }

@@ -25,7 +25,6 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         [typeof(TimeSpan)] = (group, key) => group.Duration(key),
         [typeof(Input<string>)] = (group, key) => group.Text(key) is { } text ? (Input<string>)text : null,
         [typeof(Input<int>)] = (group, key) => group.Number(key) is { } number ? (Input<int>)number : null,
-        [typeof(Input<TimeSpan>)] = (group, key) => group.Duration(key) is { } time ? (Input<TimeSpan>)time : null,
         // Server-side apply takes ownership of every field that is set, so an empty map or list stays unset.
         [typeof(InputMap<string>)] = (group, key) =>
             group.Texts(key) is { IsEmpty: false } texts ? (InputMap<string>)texts : null,
@@ -92,13 +91,15 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <returns>False when a value is missing that has no default.</returns>
-    private bool Fill(object args, ObjectReader group, string prefix)
+    private bool Fill(object outer, ObjectReader group, string prefix)
     {
         var isComplete = true;
-        foreach (var argument in Keys.ArgumentsOf(args.GetType()))
+        foreach (var argument in Keys.ArgumentsOf(outer.GetType()))
         {
             var (keys, key) = Locate(group, Keys.NameOf(argument));
-            var name = prefix + argument.Name;
+            var isOfServer = argument.DeclaringType == typeof(RedisServerArgs);
+            var args = isOfServer ? ((IRedisServer)outer).Args : outer;
+            var name = isOfServer ? $"{prefix}Server.{argument.Name}" : prefix + argument.Name;
             _keys[name] = keys.PathOf(key)[(deployment.Path.Length + 1)..];
             if (Keys.NoneOf(argument) is { } none && keys.Says(key, none))
             {
@@ -273,7 +274,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return name.Success ? $"`{WordFor(name.Value)}`" : match.Value;
     });
 
-    private string WordFor(string name) => KeyOf(name) ?? _words.GetValueOrDefault(name) ?? Keys.InCamelCase(name);
+    private string WordFor(string name) =>
+        KeyOf(name) ?? _words.GetValueOrDefault(name) ?? Keys.InCamelCase(name.Replace("Server.", ""));
 
     /// <summary>Also matches strings in quotes, so that backticks in the user's values are left alone.</summary>
     [GeneratedRegex("""

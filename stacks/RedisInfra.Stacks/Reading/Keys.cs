@@ -38,13 +38,16 @@ internal static class Keys
     {
         [(typeof(RedisPodArgs), nameof(RedisPodArgs.UserId))] = "none",
         [(typeof(RedisSentinelArgs), nameof(RedisSentinelArgs.Proxy))] = "none",
-        [(typeof(TwemproxyServerPoolArgs), nameof(TwemproxyServerPoolArgs.Timeout))] = "none",
-        [(typeof(TwemproxyServerPoolArgs), nameof(TwemproxyServerPoolArgs.HashTag))] = "",
+        [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Timeout))] = "none",
+        [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.HashTag))] = "",
     };
 
-    /// <summary>The arguments that have keys, in their order.</summary>
-    public static IEnumerable<PropertyInfo> ArgumentsOf(Type type) =>
-        type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => HasKey(type, property));
+    /// <summary>The arguments that have keys, in their order. The servers' settings have no group of their own.</summary>
+    public static IEnumerable<PropertyInfo> ArgumentsOf(Type type) => type
+        .GetProperties(BindingFlags.Public | BindingFlags.Instance)
+        .Where(property => HasKey(type, property))
+        .SelectMany(property =>
+            property.PropertyType == typeof(RedisServerArgs) ? ArgumentsOf(property.PropertyType) : [property]);
 
     public static string NameOf(PropertyInfo argument) =>
         s_otherKeys.GetValueOrDefault(argument.Name) ?? InCamelCase(argument.Name);
@@ -60,7 +63,7 @@ internal static class Keys
     /// </summary>
     public static bool IsNeeded(PropertyInfo argument) =>
         argument.IsDefined(typeof(RequiredMemberAttribute))
-        || (argument.DeclaringType == typeof(DataStorage.Claims) && argument.Name == nameof(DataStorage.Claims.Size))
+        || (argument.DeclaringType == typeof(RedisStorage.Claims) && argument.Name == nameof(RedisStorage.Claims.Size))
         || argument.Name == nameof(TwemproxyPoolArgs.Pools)
         || argument.DeclaringType!.GetConstructors()
             .Any(constructor => constructor.GetParameters()
@@ -73,12 +76,12 @@ internal static class Keys
             return [.. Enum.GetValues<TwemproxyHash>().Select(hash => (NutcrackerNames.NameOf(hash), (object)hash))];
         if (choice == typeof(RedisMaxMemoryPolicy))
             return [.. Enum.GetValues<RedisMaxMemoryPolicy>().Select(policy => (policy.Word(), (object)policy))];
-        if (choice == typeof(AofSync))
+        if (choice == typeof(RedisAofSync))
         {
             return
             [
-                ("off", AofSync.Off), ("everysec", AofSync.EverySecond), ("always", AofSync.Always),
-                ("system", AofSync.BySystem),
+                ("off", RedisAofSync.Off), ("everysec", RedisAofSync.EverySecond), ("always", RedisAofSync.Always),
+                ("system", RedisAofSync.BySystem),
             ];
         }
 
@@ -102,7 +105,7 @@ internal static class Keys
     /// </summary>
     private static bool HasKey(Type type, PropertyInfo property)
     {
-        var isCluster = property.PropertyType == typeof(KubernetesAccessArgs);
+        var isCluster = property.PropertyType == typeof(RedisKubernetesArgs);
         var isPoolName =
             type == typeof(TwemproxyServerPoolArgs) && property.Name == nameof(TwemproxyServerPoolArgs.Name);
         return property.SetMethod is { IsPublic: true } && !isCluster && !isPoolName;

@@ -32,13 +32,13 @@ internal sealed record SiteSettings(IReadOnlyDictionary<string, string?> Images,
             ("Image", RedisSentinelProxyArgs) => Images["haproxy"],
             ("Image", TwemproxyProxyArgs) => Images["twemproxy"],
             ("Image", ZookeeperEnsembleArgs) => Images["zookeeper"],
-            ("Image", MonitoringArgs) => Images["redisExporter"],
+            ("Image", RedisMonitoringArgs) => Images["redisExporter"],
             ("Image", RedisAgentArgs) => Images["agent"],
             ("Image", RedisJobArgs) => Images["rclone"],
             // The argument Engine comes before Image, so it has already been read.
             ("Image", RedisComponentArgs { Engine: var engine }) =>
                 Images[Keys.InCamelCase($"{engine}")] ?? (Version is null ? null : engine.ImageOf(Version)),
-            ("Namespace", ComponentArgs) => Namespace,
+            ("Namespace", RedisInfraArgs) => Namespace,
             _ => null,
         });
 }

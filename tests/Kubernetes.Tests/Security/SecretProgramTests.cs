@@ -42,8 +42,11 @@ public sealed class SecretProgramTests : ProjectFixture
         _ = new RedisStandalone("cache", new RedisStandaloneArgs
         {
             PasswordSecret = new() { Name = secret.Metadata.Apply(metadata => metadata.Name), Key = "redis" },
-            Storage = new DataStorage.Claims { Size = "100Mi" },
-            Resources = new() { Cpu = "20m", Memory = "128Mi" },
+            Server =
+            {
+                Storage = new RedisStorage.Claims { Size = "100Mi" },
+                Resources = new() { Cpu = "20m", Memory = "128Mi" },
+            },
             Placement = { FaultTolerance = RedisFaultTolerance.None },
         });
     });

@@ -49,7 +49,7 @@ internal sealed record Setting(string Path, IReadOnlyList<string> Values, Change
         if (key == "pools")
             return (setting with { Path = Pool.TrimEnd('.') }).Below(type.GenericTypeArguments[0], topology);
 
-        var isGroup = type.IsClass && type.Assembly == typeof(ComponentArgs).Assembly;
+        var isGroup = type.IsClass && type.Assembly == typeof(RedisInfraArgs).Assembly;
         if (!isGroup)
             return [setting];
 

@@ -128,7 +128,7 @@ internal static class SettingValues
     /// <summary>The settings that the walk never changes. These patterns come before those with values.</summary>
     public static IReadOnlyList<(string Reason, string[] Patterns)> LeftOut { get; } =
     [
-        ("docs/data-loss.md names this loss", ["allowDataLoss", "unsupportedConfig", "eject*"]),
+        ("docs/data-loss.md names this loss", ["allowDataLoss", "cache", "unsupportedConfig", "eject*"]),
         ("It needs a second deployment", ["takeover", "keepServices", "restore"]),
         ("It would leave the walk's namespace", ["namespace", "clusterDomain"]),
         ("It would lock the walk's client out", ["clients", "tls.clientCertificates", "zookeeper:tls.plainText"]),
@@ -136,7 +136,7 @@ internal static class SettingValues
         ("The lab only has one image of each program", ["*mage", "modules", "pod.pullSecrets", "metrics"]),
         ("The lab has no cloud, and no operator", [
             "*.internalLoadBalancer", "external.type", "backups.to.s3", "backups.to.gcs", "backups.to.azure",
-            "tls.issuer.*", "monitoring.required",
+            "*.loadBalancerClass", "tls.issuer.*", "monitoring.required",
         ]),
         ("It names an object or a port that would have to exist, or be free", [
             "passwordSecret.*", "*ecretName", "backups.keyFingerprint", "backups.to.nfs", "backups.to.claim.name",

@@ -142,7 +142,7 @@ public sealed class FolderTests : AgentTest
         await Pod.UntilAsync(async () => (await DescribeAsync(Pod)).Record?.Needs?.Keys == 500, Deadline);
         await StopAsync(Pod);
 
-        var config = ServerConfig.Render(new DataStorage.Claims(), new RedisPersistence(), Pod.Values);
+        var config = ServerConfig.Render(new RedisStorage.Claims(), new RedisPersistence(), Pod.Values);
         await Pod.CreateAsync($"{config}\nmaxmemory 9mb\n", Deadline);
 
         await Pod.UntilLoggedAsync("the folder has 500 keys", Deadline);

@@ -118,7 +118,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
 
     /// <summary>Starts a new pod of a single server.</summary>
     public Task CreateAsync(RedisPersistence persistence, CancellationToken cancellationToken) => CreateAsync(
-        Config + ServerConfig.Render(new DataStorage.Claims(), persistence, Values), cancellationToken);
+        Config + ServerConfig.Render(new RedisStorage.Claims(), persistence, Values), cancellationToken);
 
     /// <summary>Starts a new pod: first the agent, and the server when that answers.</summary>
     public async Task CreateAsync(string config, CancellationToken cancellationToken)

@@ -72,8 +72,7 @@ internal sealed class ClusterPods : IAsyncDisposable
     /// <summary>Members see each other at the addresses from which they connect.</summary>
     public static string Config(LocalPod pod, RedisPersistence persistence, TimeSpan nodeTimeout) =>
         $"bind-source-addr {pod.Address}\nenable-debug-command yes\n" + RedisClusterConfig.Render(
-            new RedisClusterArgs { Persistence = persistence }, nodeTimeout,
-            pod.Values);
+            new RedisClusterArgs { Server = { Persistence = persistence }, NodeTimeout = nodeTimeout }, pod.Values);
 
     public LocalPod Of(int shard, int index) => All[(2 * shard) + index];
 

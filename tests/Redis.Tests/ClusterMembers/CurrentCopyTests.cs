@@ -7,7 +7,7 @@ namespace Redis.Tests.ClusterMembers;
 /// <summary>A member of a Redis Cluster is only ready while it is a current copy of its shard.</summary>
 public sealed class CurrentCopyTests : IAsyncLifetime
 {
-    private readonly ClusterPods _pods = new(RedisPersistence.Aof(AofSync.Always));
+    private readonly ClusterPods _pods = new(RedisPersistence.Aof(RedisAofSync.Always));
 
     private LocalPod Master => _pods.Of(0, 0);
 

@@ -105,7 +105,7 @@ public sealed class LostDataTests
     [Fact]
     public async Task Master_EndsWithWritesThatOnlyItsLogHas_StaysTheMaster()
     {
-        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always), nodeTimeout: 60);
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always), nodeTimeout: 60);
         await pods.FillAsync();
         var master = pods.Of(0, 0);
         await pods.CliAsync(pods.Of(0, 1), "CONFIG", "SET", "masterauth", "wrong");
@@ -123,7 +123,7 @@ public sealed class LostDataTests
     [Fact]
     public async Task Replica_LosesItsDiskWhileItsMasterIsAway_DoesNotStart()
     {
-        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always));
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always));
         await pods.FillAsync();
         var (master, replica) = (pods.Of(0, 0), pods.Of(0, 1));
 
@@ -142,7 +142,7 @@ public sealed class LostDataTests
     [Fact]
     public async Task Master_LosesItsDiskWhileTheFormerOneIsAway_WaitsForIt()
     {
-        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always));
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always));
         await pods.FillAsync();
         var (former, master) = (pods.Of(0, 0), pods.Of(0, 1));
         await former.KillAsync(pods.Deadline);
@@ -160,7 +160,7 @@ public sealed class LostDataTests
     [Fact]
     public async Task Member_DamagedFile_CopiesTheData_UnlessNoOtherHasIt()
     {
-        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always));
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always));
         await pods.FillAsync();
 
         foreach (var pod in new[] { pods.Of(0, 0), pods.Of(1, 1) })
@@ -184,7 +184,7 @@ public sealed class LostDataTests
     [Fact]
     public async Task Repair_OfAMasterWhoseReplicaHasData_IsRefused()
     {
-        await using var pods = new ClusterPods(RedisPersistence.Aof(AofSync.Always), nodeTimeout: 60);
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always), nodeTimeout: 60);
         await pods.FillAsync();
         var master = pods.Of(0, 0);
         await master.KillAsync(pods.Deadline);

@@ -14,7 +14,7 @@ public sealed class StaleElectionTests : IAsyncLifetime
     private const string Pong = "1";
     private const string NoPacket = "-1";
 
-    private readonly ClusterPods _pods = new(RedisPersistence.Aof(AofSync.Always));
+    private readonly ClusterPods _pods = new(RedisPersistence.Aof(RedisAofSync.Always));
     private string _replicationUser = "";
 
     private LocalPod Master => _pods.Of(0, 0);

@@ -10,7 +10,7 @@ namespace Redis.Tests.ClusterMembers;
 public sealed class StopAndStartTests : IAsyncLifetime
 {
     /// <summary>A master stays flagged for twice this node timeout, which is enough for a synchronization.</summary>
-    private readonly ClusterPods _pods = new(RedisPersistence.Aof(AofSync.Always), nodeTimeout: 10);
+    private readonly ClusterPods _pods = new(RedisPersistence.Aof(RedisAofSync.Always), nodeTimeout: 10);
 
     private LocalPod Master => _pods.Of(0, 0);
 

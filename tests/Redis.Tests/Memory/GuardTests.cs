@@ -115,7 +115,7 @@ public sealed class GuardTests : IAsyncLifetime
     private async Task<GuardedPod> FillAsync(string? version = null)
     {
         _pod = new LocalPod(version) { Config = "auto-aof-rewrite-percentage 0\n" };
-        await _pod.StartAsync(RedisPersistence.Aof(AofSync.BySystem), Deadline);
+        await _pod.StartAsync(RedisPersistence.Aof(RedisAofSync.BySystem), Deadline);
         var server = new GuardedPod(_pod, Deadline);
         await server.WriteAsync();
         return server;

@@ -19,10 +19,10 @@ public sealed class RestoreTests : IDisposable
         ["none"] = RedisPersistence.None,
         ["rdb"] = RedisPersistence.Rdb(),
         ["aof"] = RedisPersistence.Aof(),
-        ["aof always"] = RedisPersistence.Aof(AofSync.Always),
-        ["aof by the system"] = RedisPersistence.Aof(AofSync.BySystem),
+        ["aof always"] = RedisPersistence.Aof(RedisAofSync.Always),
+        ["aof by the system"] = RedisPersistence.Aof(RedisAofSync.BySystem),
         ["both"] = RedisPersistence.Both(),
-        ["both always"] = RedisPersistence.Both(AofSync.Always),
+        ["both always"] = RedisPersistence.Both(RedisAofSync.Always),
     };
 
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
@@ -56,7 +56,7 @@ public sealed class RestoreTests : IDisposable
     public async Task AppendOnly_Killed_LosesAtMostWhatIsStated(string name, int seconds)
     {
         var persistence = s_all[name];
-        var stated = DataLoss.From(new DataStorage.Claims(), persistence).WhenKilled!.Value;
+        var stated = DataLoss.From(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
         await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);

@@ -39,7 +39,7 @@ internal sealed class SetServers : IAsyncDisposable
 
     public IEnumerable<LocalPod> All => Members.Concat(Sentinels);
 
-    public RedisPersistence Persistence { get; set; } = RedisPersistence.Aof(AofSync.Always);
+    public RedisPersistence Persistence { get; set; } = RedisPersistence.Aof(RedisAofSync.Always);
 
     public TimeSpan DownAfter { get; set; } = TimeSpan.FromSeconds(5);
 
@@ -62,7 +62,7 @@ internal sealed class SetServers : IAsyncDisposable
     public Task StartAsync(LocalPod pod, string directives = "") => pod.CreateAsync(
         directives + (pod.Kind == ServerKind.Member
             ? ServerConfig.Render(
-                new DataStorage.Claims(), Persistence, pod.Values, SentinelConfigs.AddReplication)
+                new RedisStorage.Claims(), Persistence, pod.Values, SentinelConfigs.AddReplication)
             : SentinelConfigs.Sentinel(Name, 2, DownAfter, TimeSpan.FromSeconds(20))),
         Deadline);
 

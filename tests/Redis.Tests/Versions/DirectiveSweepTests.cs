@@ -33,7 +33,7 @@ public sealed class DirectiveSweepTests
         {
             Databases = [0, 15],
             Render = (_, values) => ServerConfig.Render(
-                new DataStorage.Claims(), set.Persistence, values, SentinelConfigs.AddReplication),
+                new RedisStorage.Claims(), set.Persistence, values, SentinelConfigs.AddReplication),
             SettleAsync = set.FormedAsync,
             NameOfAsync = member => Task.FromResult(member.Address),
         };
@@ -45,15 +45,20 @@ public sealed class DirectiveSweepTests
     public async Task Cluster_DirectivesAreSetAndRemoved_KeepsAllKeys(string version, int round)
     {
         const int NodeTimeoutSeconds = 5;
-        var args = new RedisClusterArgs { Persistence = RedisPersistence.Both() };
-        await using var pods = new ClusterPods(args.Persistence, nodeTimeout: NodeTimeoutSeconds, version: version);
+        var persistence = RedisPersistence.Both();
+        var args = new RedisClusterArgs
+        {
+            Server = { Persistence = persistence },
+            NodeTimeout = TimeSpan.FromSeconds(NodeTimeoutSeconds),
+        };
+        await using var pods = new ClusterPods(persistence, nodeTimeout: NodeTimeoutSeconds, version: version);
         await pods.FillAsync();
         LocalPod[] members = [pods.Of(0, 0), pods.Of(0, 1)];
         var shard = new SweptShard(members, pods.Deadline)
         {
             Databases = [0],
             Render = (member, values) => $"bind-source-addr {member.Address}\n"
-                + RedisClusterConfig.Render(args, TimeSpan.FromSeconds(NodeTimeoutSeconds), values),
+                + RedisClusterConfig.Render(args, values),
             SettleAsync = async () =>
             {
                 await pods.UntilReadyAsync(members);
@@ -75,7 +80,7 @@ public sealed class DirectiveSweepTests
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         await using var pod = new LocalPod(version) { Kind = ServerKind.TestPod };
         var values = pod.Values with { RestartDirectives = DirectivesOf(version, round: 1, BackupTopology.Cluster) };
-        var config = RedisClusterConfig.Render(new(), RedisClusterDefaults.NodeTimeout, values);
+        var config = RedisClusterConfig.Render(new(), values);
 
         await pod.CreateAsync(config, deadline.Token);
 

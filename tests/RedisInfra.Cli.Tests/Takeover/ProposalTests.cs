@@ -44,9 +44,12 @@ public class ProposalTests
             Namespace = "shop",
             MasterName = "mymaster",
             Replicas = 1,
-            Resources = new() { Memory = "512Mi" },
-            Storage = new DataStorage.Claims { Size = "8Gi" },
-            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+            Server = new()
+            {
+                Resources = new() { Memory = "512Mi" },
+                Storage = new RedisStorage.Claims { Size = "8Gi" },
+                MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+            },
             Password = new Config().RequireSecret("redisPassword"),
             AllowWeakPasswords = true,
             ServiceAliases = { "shop-redis" },

@@ -11,7 +11,7 @@ internal static class NextVersion
     /// <summary>The setting <c>note</c>, which becomes an input in the state if it is set.</summary>
     public static IReadOnlyList<SourcePatch> NewInput { get; } =
     [
-        new($"{Components}/Pods/ComponentArgs.cs", "public bool Stopped { get; set; }", """
+        new($"{Components}/Pods/RedisInfraArgs.cs", "public bool Stopped { get; set; }", """
             /// <summary>A note.</summary>
             [OnChange(ChangeKind.Live)]
             public string? Note { get; set; }

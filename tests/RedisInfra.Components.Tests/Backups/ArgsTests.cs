@@ -69,16 +69,26 @@ public sealed class ArgsTests
     {
         RedisBackupTarget[] targets =
         [
-            s_s3, s_s3 with { Bucket = "b" }, s_s3 with { Folder = "b" }, s_s3 with { Endpoint = "https://b" },
-            s_s3 with { Region = "b" }, s_s3 with { SecretName = "b" }, s_gcs, s_gcs with { Bucket = "b" },
-            s_gcs with { SecretName = "b" }, s_azure, s_azure with { Account = "b" }, s_azure with { Container = "b" },
-            s_azure with { SecretName = "b" }, s_claim, s_claim with { Name = "b" }, s_nfs, s_nfs with { Server = "b" },
-            s_nfs with { Path = "/b" }, s_s3 with { CaSecretName = "b" },
+            s_s3, s_gcs, s_azure, s_claim, s_nfs,
+            new RedisBackupTarget.S3 { Bucket = "b" },
+            new RedisBackupTarget.S3 { Bucket = s_s3.Bucket, Folder = "b" },
+            new RedisBackupTarget.S3 { Bucket = s_s3.Bucket, Endpoint = "https://b" },
+            new RedisBackupTarget.S3 { Bucket = s_s3.Bucket, Region = "b" },
+            new RedisBackupTarget.S3 { Bucket = s_s3.Bucket, SecretName = "b" },
+            new RedisBackupTarget.S3 { Bucket = s_s3.Bucket, CaSecretName = "b" },
+            new RedisBackupTarget.Gcs { Bucket = "b" },
+            new RedisBackupTarget.Gcs { Bucket = s_gcs.Bucket, SecretName = "b" },
+            new RedisBackupTarget.Azure { Account = "b", Container = s_azure.Container },
+            new RedisBackupTarget.Azure { Account = s_azure.Account, Container = "b" },
+            new RedisBackupTarget.Azure { Account = s_azure.Account, Container = s_azure.Container, SecretName = "b" },
+            new RedisBackupTarget.Claim { Name = "b" },
+            new RedisBackupTarget.Nfs { Server = "b", Path = s_nfs.Path },
+            new RedisBackupTarget.Nfs { Server = s_nfs.Server, Path = "/b" },
         ];
         HashSet<string> declared = [];
 
-        foreach (var target in targets)
-            Assert.True(declared.Add(await DeclaredAsync(new() { To = target })), $"{target}");
+        foreach (var (index, target) in targets.Index())
+            Assert.True(declared.Add(await DeclaredAsync(new() { To = target })), $"target {index}");
     }
 
     private static async Task<string> DeclaredAsync(RedisBackupArgs args) =>

@@ -20,7 +20,7 @@ public sealed class BackupJobsTests
         var backups = ArgsTests.Usual();
         if (hasPvc)
             backups.ScratchSize = "70Gi";
-        var args = new RedisClusterArgs { Backups = backups, Resources = new() { Memory = "20Gi" } };
+        var args = new RedisClusterArgs { Backups = backups, Server = { Resources = new() { Memory = "20Gi" } } };
 
         var run = await ClusterRun.OfAsync(() => _ = new RedisCluster("cache", args));
 
@@ -53,14 +53,14 @@ public sealed class BackupJobsTests
             Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
             Pools =
             [
-                Pool("kept", 1, new DataStorage.Claims()),
-                Pool("nfs", 2, new DataStorage.Nfs { Server = "nfs.example", Path = "/a" }),
-                Pool("deleted", 3, new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete }),
-                Pool("ephemeral", 4, new DataStorage.Ephemeral()),
-                Pool("memory", 5, new DataStorage.Claims()),
+                Pool("kept", 1, new RedisStorage.Claims()),
+                Pool("nfs", 2, new RedisStorage.Nfs { Server = "nfs.example", Path = "/a" }),
+                Pool("deleted", 3, new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete }),
+                Pool("ephemeral", 4, new RedisStorage.Ephemeral()),
+                Pool("memory", 5, new RedisStorage.Claims()),
             ],
         };
-        args.Pools[^1].Persistence = RedisPersistence.None;
+        args.Pools[^1].Server.Persistence = RedisPersistence.None;
 
         var run = await ClusterRun.OfAsync(() => _ = new TwemproxyPool("cache", args));
 
@@ -70,8 +70,8 @@ public sealed class BackupJobsTests
             beforeChanges ? ["cache-deleted-backup", "cache-ephemeral-backup", "cache-memory-backup"] : [],
             declared.Where(backup => backup.IsNeeded).Select(backup => backup.CronJob).Order());
 
-        static TwemproxyServerPoolArgs Pool(string name, int number, DataStorage storage) =>
-            new() { Name = name, Port = 20000 + number, Shards = 1, Storage = storage };
+        static TwemproxyServerPoolArgs Pool(string name, int number, RedisStorage storage) =>
+            new() { Name = name, Port = 20000 + number, Shards = 1, Server = { Storage = storage } };
     }
 
     private static JsonNode? InputOf(ClusterRun run, string resource, string input) =>

@@ -10,7 +10,7 @@ public sealed class BackupRulesTests
     {
         var found = await RedisStandaloneValidation.Check(new string('a', 45), new()
         {
-            Config = { ["Repl-Diskless-Sync-Delay"] = "5" },
+            Server = { Config = { ["Repl-Diskless-Sync-Delay"] = "5" } },
             Backups = new()
             {
                 To = new RedisBackupTarget.S3 { Bucket = "s3://backups", Folder = "../other", Endpoint = "s3.example" },

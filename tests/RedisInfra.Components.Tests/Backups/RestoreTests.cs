@@ -39,7 +39,7 @@ public sealed class RestoreTests
         {
             var args = Usual();
             change(args);
-            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Restore = args }))), name);
+            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Server = { Restore = args } }))), name);
         }
     }
 
@@ -48,14 +48,17 @@ public sealed class RestoreTests
     {
         var found = await RedisStandaloneValidation.Check(new string('a', 47), new()
         {
-            Restore = new()
+            Server =
             {
-                From = s_s3 with { Folder = "/a" },
-                Backup = "yesterday",
-                Files = ["a.rdb", "a.rdb", "../b.rdb"],
-                Timeout = TimeSpan.Zero,
-                ServerImage = "redis",
-                EncryptionSecretName = "backup-key",
+                Restore = new()
+                {
+                    From = new RedisBackupTarget.S3 { Bucket = "backups", Folder = "/a" },
+                    Backup = "yesterday",
+                    Files = ["a.rdb", "a.rdb", "../b.rdb"],
+                    Timeout = TimeSpan.Zero,
+                    ServerImage = "redis",
+                    EncryptionSecretName = "backup-key",
+                },
             },
         }).AllAsync();
 
@@ -146,13 +149,13 @@ public sealed class RestoreTests
     private static void Declare(string topology, ComponentResourceOptions? options)
     {
         var (restore, backups, other) = (Usual(), ArgsTests.Usual(), Usual());
-        other.From = s_s3 with { Folder = "old/main" };
+        other.From = new RedisBackupTarget.S3 { Bucket = "backups", Folder = "old/main" };
         _ = topology switch
         {
-            "cluster" => new RedisCluster("cache", new() { Restore = restore, Backups = backups }, options),
-            "sentinel" => new RedisSentinel("cache", new() { Restore = restore, Backups = backups }, options),
+            "cluster" => new RedisCluster("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
+            "sentinel" => new RedisSentinel("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
             "standalone" => new RedisStandalone(
-                "cache", new() { Restore = restore, Backups = backups, Config = { ["databases"] = "32" } }, options),
+                "cache", new() { Server = { Restore = restore, Config = { ["databases"] = "32" } }, Backups = backups }, options),
             _ => (ComponentResource)new TwemproxyPool(
                 "cache",
                 new()
@@ -160,8 +163,8 @@ public sealed class RestoreTests
                     Backups = backups,
                     Pools =
                     [
-                        new() { Name = "a", Port = 20001, Restore = restore },
-                        new() { Name = "b", Shards = 1, ReplicasPerShard = 1, Restore = other },
+                        new() { Name = "a", Port = 20001, Server = { Restore = restore } },
+                        new() { Name = "b", Shards = 1, ReplicasPerShard = 1, Server = { Restore = other } },
                     ],
                     Proxy = new() { Image = "registry.example/twemproxy:0.5.0" },
                 },

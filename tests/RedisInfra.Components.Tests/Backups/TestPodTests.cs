@@ -14,8 +14,11 @@ public sealed class TestPodTests
         var args = new RedisClusterArgs
         {
             Backups = ArgsTests.Usual(),
-            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
-            Config = { ["maxmemory-clients"] = "7mb", ["min-replicas-to-write"] = "1" },
+            Server =
+            {
+                MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+                Config = { ["maxmemory-clients"] = "7mb", ["min-replicas-to-write"] = "1" },
+            },
         };
 
         var run = await ClusterRun.OfAsync(() => _ = new RedisCluster("cache", args));

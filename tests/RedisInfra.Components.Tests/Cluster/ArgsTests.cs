@@ -12,7 +12,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<RedisClusterArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisClusterArgs>(),
-        .. ArgsChanges.Of("Resources", (RedisClusterArgs args) => args.Resources),
+        .. ArgsChanges.Of("Server.Resources", (RedisClusterArgs args) => args.Server.Resources),
         .. ArgsChanges.OfAgent((RedisClusterArgs args) => args.Agent),
         .. ArgsChanges.Of("Service", (RedisClusterArgs args) => args.Service),
         .. ArgsChanges.Of("Pod", (RedisClusterArgs args) => args.Pod),
@@ -28,8 +28,8 @@ public sealed class ArgsTests
         ["Placement.SpreadMasters"] = args => args.Placement.SpreadMasters = false,
         ["Placement.Spread"] = args => args.Placement.Spread = RedisSpread.Required,
         ["Placement.TopologyKey"] = args => args.Placement.TopologyKey = "example.com/rack",
-        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
-        ["Persistence"] = args => args.Persistence = RedisPersistence.Both(),
+        ["Server.Storage"] = args => args.Server.Storage = new RedisStorage.Ephemeral(),
+        ["Server.Persistence"] = args => args.Server.Persistence = RedisPersistence.Both(),
         ["EndpointType"] = args => args.EndpointType = RedisEndpointType.Hostname,
         ["NodeTimeout"] = args => args.NodeTimeout = TimeSpan.FromSeconds(5),
         ["ClusterDomain"] = args => args.ClusterDomain = "example.internal",

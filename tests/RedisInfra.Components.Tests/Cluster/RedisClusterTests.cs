@@ -173,8 +173,7 @@ public sealed class RedisClusterTests
             {
                 Namespace = OutputUtilities.CreateUnknown("data"),
                 Password = OutputUtilities.CreateUnknown("a-password-to-come"),
-                NodeTimeout = OutputUtilities.CreateUnknown(TimeSpan.FromSeconds(5)),
-                Config = { ["slowlog-max-len"] = OutputUtilities.CreateUnknown("1") },
+                Server = { Config = { ["slowlog-max-len"] = OutputUtilities.CreateUnknown("1") } },
             }),
             preview: true);
 

@@ -60,7 +60,7 @@ public sealed class ValidationTests
     [InlineData("cluster-replica-validity-factor", "100", false)]
     public async Task Check_EmptyReplicasCouldBeElected_Refused(string directive, string value, bool isRefused)
     {
-        var args = new RedisClusterArgs { Config = { [directive] = value } };
+        var args = new RedisClusterArgs { Server = { Config = { [directive] = value } } };
 
         var found = await RedisClusterValidation.Check("cache", args).AllAsync();
 
@@ -80,18 +80,21 @@ public sealed class ValidationTests
         {
             Namespace = "My Space",
             Image = "registry:5000/redis",
-            Resources = { Memory = "512m" },
-            MaxMemoryPercent = 100,
+            Server =
+            {
+                Resources = { Memory = "512m" },
+                MaxMemoryPercent = 100,
+                Config = { ["active-expire-effort"] = "1\n2", ["no directive"] = "1", ["requirepass"] = "x" },
+                Storage = new RedisStorage.Nfs
+                {
+                    Size = "0",
+                    Server = " ",
+                    Path = "export",
+                    MountOptions = "soft",
+                },
+            },
             Password = "a, b c d",
             NodeTimeout = TimeSpan.FromMilliseconds(500),
-            Config = { ["active-expire-effort"] = "1\n2", ["no directive"] = "1", ["requirepass"] = "x" },
-            Storage = new DataStorage.Nfs
-            {
-                Size = "0",
-                Server = " ",
-                Path = "export",
-                MountOptions = "soft",
-            },
             Pod = { UserId = 0 },
             Service = { NodePort = 80 },
         }).AllAsync()));
@@ -133,7 +136,7 @@ public sealed class ValidationTests
     {
         Assert.Equal(
             ["RI2342 Storage"],
-            Warnings(new RedisClusterArgs { Storage = new DataStorage.Ephemeral(), ReplicasPerShard = 0 }));
+            Warnings(new RedisClusterArgs { Server = { Storage = new RedisStorage.Ephemeral() }, ReplicasPerShard = 0 }));
         Assert.Empty(RedisClusterValidation.Warn("cache", new RedisClusterArgs()));
     }
 

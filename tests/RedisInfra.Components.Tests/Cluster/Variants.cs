@@ -11,12 +11,15 @@ internal static class Variants
         ["single-workload"] = () => new RedisClusterArgs { Workload = RedisWorkload.Single },
         ["nfs"] = () => new RedisClusterArgs
         {
-            Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+            Server = { Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" } },
         },
         ["ephemeral"] = () => new RedisClusterArgs
         {
-            Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
-            Persistence = new RedisPersistence { AppendOnly = AofSync.Off, Snapshots = false },
+            Server =
+            {
+                Storage = new RedisStorage.Ephemeral { SizeLimit = "1Gi" },
+                Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Off, Snapshots = false },
+            },
         },
         ["required-spread"] = () => new RedisClusterArgs
         {
@@ -61,24 +64,27 @@ internal static class Variants
         ],
         MetricsClients = [new RedisClientArgs { Namespace = "monitoring" }],
         EndpointType = RedisEndpointType.Hostname,
-        Storage = new DataStorage.Claims
+        Server =
         {
-            Size = "20Gi",
-            StorageClass = "fast",
-            RetentionPolicy = RedisRetentionPolicy.Delete,
+            Storage = new RedisStorage.Claims
+            {
+                Size = "20Gi",
+                StorageClass = "fast",
+                RetentionPolicy = RedisRetentionPolicy.Delete,
+            },
+            Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Always, Snapshots = false },
+            Resources = new RedisResourcesArgs
+            {
+                Memory = "2Gi",
+                Cpu = "500m",
+                CpuLimit = "2",
+            },
+            MaxMemoryPercent = 50,
+            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+            Config = { ["slowlog-max-len"] = "256", ["activedefrag"] = "yes" },
+            Modules = [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")],
         },
-        Persistence = new RedisPersistence { AppendOnly = AofSync.Always, Snapshots = false },
-        Resources = new RedisResourcesArgs
-        {
-            Memory = "2Gi",
-            Cpu = "500m",
-            CpuLimit = "2",
-        },
-        MaxMemoryPercent = 50,
-        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         NodeTimeout = TimeSpan.FromSeconds(5),
-        Config = { ["slowlog-max-len"] = "256", ["activedefrag"] = "yes" },
-        Modules = [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")],
         Service = new RedisServiceArgs
         {
             Type = RedisServiceType.NodePort,
@@ -105,6 +111,6 @@ internal static class Variants
             },
         },
         ClusterDomain = "example.internal",
-        Kubernetes = new KubernetesAccessArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },
+        Kubernetes = new RedisKubernetesArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },
     };
 }

@@ -81,7 +81,7 @@ public sealed partial class FootprintTests
     public async Task Totals_UnknownMemory_OnlyLeaveOutWhatDependsOnIt()
     {
         var args = new RedisClusterArgs();
-        args.Resources.Memory = OutputUtilities.CreateUnknown("1Gi");
+        args.Server.Resources.Memory = OutputUtilities.CreateUnknown("1Gi");
 
         var totals = FootprintOf(await ClusterRun.OfAsync(args, preview: true)).Totals;
 

@@ -22,6 +22,8 @@ internal static class ArgsChanges
         ["NodePort"] = service => (service.Type, service.NodePort) = (RedisServiceType.NodePort, 30379),
         ["InternalLoadBalancer"] = service => (service.Type, service.InternalLoadBalancer) =
             (RedisServiceType.LoadBalancer, RedisInternalLoadBalancer.Azure),
+        ["LoadBalancerClass"] = service =>
+            (service.Type, service.LoadBalancerClass) = (RedisServiceType.LoadBalancer, "example.org/nlb"),
         ["IpFamilyPolicy"] = service => service.IpFamilyPolicy = RedisIpFamilyPolicy.RequireDualStack,
         ["ClientAffinity"] = service => service.ClientAffinity = TimeSpan.FromHours(3),
     };
@@ -62,7 +64,7 @@ internal static class ArgsChanges
         ["NextRevision"] = new() { NextRevision = "2" },
     };
 
-    private static readonly Dictionary<string, Action<ComponentArgs>> s_components = new()
+    private static readonly Dictionary<string, Action<RedisInfraArgs>> s_components = new()
     {
         ["Clients"] = args => args.Clients = [new RedisClientArgs { Cidr = "10.0.0.0/8" }],
         ["NetworkPolicy"] = args => args.NetworkPolicy = false,
@@ -77,16 +79,17 @@ internal static class ArgsChanges
         ["ImagePullSecrets"] = args => args.ImagePullSecrets = "registry",
     };
 
-    private static readonly Dictionary<string, Action<RedisServerArgs>> s_servers = new()
+    private static readonly Dictionary<string, Action<RedisServerTopologyArgs>> s_servers = new()
     {
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
-            (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
+            (new RedisMonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
-        ["MemoryGuard"] = args => args.MemoryGuard = false,
-        ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 70,
-        ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
-        ["AllowDataLoss"] = args => args.AllowDataLoss = ["always"],
+        ["Server.MemoryGuard"] = args => args.Server.MemoryGuard = false,
+        ["Server.MaxMemoryPercent"] = args => args.Server.MaxMemoryPercent = 70,
+        ["Server.MaxMemoryPolicy"] = args => args.Server.MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+        ["Server.Cache"] = args => args.Server.Cache = true,
+        ["Server.AllowDataLoss"] = args => args.Server.AllowDataLoss = ["change-0123abcd"],
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",
         ["AllowWeakPasswords"] = args => (args.AllowWeakPasswords, args.Password) = (true, "another-password"),
@@ -95,30 +98,30 @@ internal static class ArgsChanges
         ["Users"] = args => args.Users = [new RedisUserArgs { Name = "app", Rules = "~* +@read" }],
         ["BindingAnnotations"] = args => args.BindingAnnotations.Add("example.org/copy", "shop"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
-        ["Config"] = args => args.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
-        ["UnsupportedConfig"] = args => args.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },
-        ["Modules"] = args => args.Modules = [new RedisModule("/modules/a.so")],
-        ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
+        ["Server.Config"] = args => args.Server.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
+        ["Server.UnsupportedConfig"] = args => args.Server.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },
+        ["Server.Modules"] = args => args.Server.Modules = [new RedisModule("/modules/a.so")],
+        ["Monitoring"] = args => args.Monitoring = new RedisMonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
-        ["Restore"] = args => args.Restore = Backups.RestoreTests.Usual(),
-        ["Kubernetes.Context"] = args => (args.Monitoring, args.Kubernetes.Context) = (new MonitoringArgs(), "lab"),
+        ["Server.Restore"] = args => args.Server.Restore = Backups.RestoreTests.Usual(),
+        ["Kubernetes.Context"] = args => (args.Monitoring, args.Kubernetes.Context) = (new RedisMonitoringArgs(), "lab"),
         ["Kubernetes.Kubeconfig"] = args =>
-            (args.Monitoring, args.Kubernetes.Kubeconfig) = (new MonitoringArgs(), "/etc/kubeconfig"),
+            (args.Monitoring, args.Kubernetes.Kubeconfig) = (new RedisMonitoringArgs(), "/etc/kubeconfig"),
     };
 
     /// <summary>A change of each argument that all components have, by its path.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfComponents<T>()
-        where T : ComponentArgs =>
+        where T : RedisInfraArgs =>
         s_components.Select(change => new KeyValuePair<string, Action<T>>(change.Key, change.Value));
 
     /// <summary>The same, and a change of each argument that all servers have.</summary>
     public static IEnumerable<KeyValuePair<string, Action<T>>> OfServers<T>()
-        where T : RedisServerArgs =>
+        where T : RedisServerTopologyArgs =>
         s_servers.Select(change => new KeyValuePair<string, Action<T>>(change.Key, change.Value))
             .Concat(OfTls<T>((args, tls) => args.Tls = tls)).Concat(OfComponents<T>()).Concat(OfTakeover<T>());
 
     /// <summary>A change of each argument for takeovers.</summary>
-    public static IEnumerable<KeyValuePair<string, Action<T>>> OfTakeover<T>() where T : RedisComponentArgs =>
+    public static IEnumerable<KeyValuePair<string, Action<T>>> OfTakeover<T>() where T : RedisTopologyArgs =>
     [
         new("Takeover", args => args.Takeover = new() { Service = "old" }),
         new("ServiceAliases", args => args.ServiceAliases = ["old"]),
@@ -155,7 +158,7 @@ internal static class ArgsChanges
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
-            && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
+            && property.PropertyType != typeof(RedisMonitoringArgs) && property.PropertyType != typeof(AffinityArgs)
             && property.PropertyType != typeof(RedisTakeoverArgs)
             && property.PropertyType != typeof(RedisSecretKeyArgs)
             && !property.PropertyType.IsSubclassOf(typeof(RedisJobArgs))
@@ -224,6 +227,7 @@ internal static class ArgsChanges
         ["External.Annotations"] = args => set(args, new() { Annotations = { ["a"] = "b" } }),
         ["External.InternalLoadBalancer"] = args =>
             set(args, new() { InternalLoadBalancer = RedisInternalLoadBalancer.Gcp }),
+        ["External.LoadBalancerClass"] = args => set(args, new() { LoadBalancerClass = "example.org/nlb" }),
         ["External.Host"] = args => set(args, OnNodes(30400)),
         ["External.FirstNodePort"] = args => set(args, OnNodes(30500)),
     };

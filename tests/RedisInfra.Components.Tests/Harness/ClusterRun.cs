@@ -13,7 +13,7 @@ internal sealed record ClusterRun(RecordingMocks Mocks, ImmutableArray<Resource>
         OfAsync(() => _ = new RedisCluster(name, args, OptionsFor(args)), preview);
 
     /// <summary>The argument Kubernetes needs a Kubernetes provider.</summary>
-    public static ComponentResourceOptions? OptionsFor(ComponentArgs args) =>
+    public static ComponentResourceOptions? OptionsFor(RedisInfraArgs args) =>
         args.Kubernetes is { Context: null, Kubeconfig: null } ? null
             : new() { Provider = new Pulumi.Kubernetes.Provider("own") };
 

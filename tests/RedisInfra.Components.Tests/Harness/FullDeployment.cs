@@ -5,21 +5,21 @@ namespace RedisInfra.Components.Tests.Harness;
 /// <summary>Declares a topology with the features that add objects.</summary>
 internal static class FullDeployment
 {
-    public static void Declare(string word, string name, Action<ComponentArgs> change)
+    public static void Declare(string word, string name, Action<RedisInfraArgs> change)
     {
         var topology = Stacks.Topology.All.Single(known => known.Word == word);
-        var args = word == "twemproxy" ? Twemproxy.Variants.Default() : (ComponentArgs)topology.Args();
-        if (args is RedisComponentArgs redis)
+        var args = word == "twemproxy" ? Twemproxy.Variants.Default() : (RedisInfraArgs)topology.Args();
+        if (args is RedisTopologyArgs redis)
         {
             redis.Monitoring = new();
             redis.Tls = new();
             redis.Backups = Backups.ArgsTests.Usual();
         }
 
-        if (args is RedisServerArgs server)
+        if (args is RedisServerTopologyArgs server)
         {
-            server.Restore = Backups.RestoreTests.Usual();
-            server.Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/data" };
+            server.Server.Restore = Backups.RestoreTests.Usual();
+            server.Server.Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/data" };
             server.Users = [new() { Name = "app" }];
         }
 

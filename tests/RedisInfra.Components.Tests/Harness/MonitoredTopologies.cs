@@ -8,7 +8,7 @@ public static class MonitoredTopologies
     public static TheoryData<string> Names => ["cluster", "sentinel", "standalone", "twemproxy", "zookeeper"];
 
     public static void Declare(
-        string topology, MonitoringArgs? monitoring, RedisTlsArgs? tls = null,
+        string topology, RedisMonitoringArgs? monitoring, RedisTlsArgs? tls = null,
         ComponentResourceOptions? options = null, RedisPodArgs? pod = null)
     {
         _ = topology switch
@@ -31,7 +31,7 @@ public static class MonitoredTopologies
                 options),
         };
 
-        T With<T>() where T : RedisServerArgs, new() =>
+        T With<T>() where T : RedisServerTopologyArgs, new() =>
             new() { Monitoring = monitoring, Tls = tls, Pod = pod ?? new() };
     }
 }

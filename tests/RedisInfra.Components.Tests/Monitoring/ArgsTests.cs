@@ -9,9 +9,9 @@ namespace RedisInfra.Components.Tests.Monitoring;
 /// </summary>
 public sealed class ArgsTests
 {
-    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => RunAsync(new MonitoringArgs()));
+    private static readonly Lazy<Task<ClusterRun>> s_unchanged = new(() => RunAsync(new RedisMonitoringArgs()));
 
-    internal static Dictionary<string, Action<MonitoringArgs>> Changes { get; } = new()
+    internal static Dictionary<string, Action<RedisMonitoringArgs>> Changes { get; } = new()
     {
         ["Image"] = args => args.Image = "registry.example/redis_exporter:v1.92.1",
         ["Resources"] = args => args.Resources.Memory = "32Mi",
@@ -29,7 +29,7 @@ public sealed class ArgsTests
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
-        typeof(MonitoringArgs).GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+        typeof(RedisMonitoringArgs).GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
             .Select(property => property.Name).Order(StringComparer.Ordinal),
         Changes.Keys.Order(StringComparer.Ordinal));
 
@@ -37,7 +37,7 @@ public sealed class ArgsTests
     [MemberData(nameof(Names))]
     public async Task Args_OneChanged_ChangesWhatIsDeclared(string name)
     {
-        var changed = new MonitoringArgs();
+        var changed = new RedisMonitoringArgs();
         Changes[name](changed);
 
         var before = await s_unchanged.Value;
@@ -45,6 +45,6 @@ public sealed class ArgsTests
         ArgsChanges.AssertDiffer(before, after);
     }
 
-    private static Task<ClusterRun> RunAsync(MonitoringArgs args) =>
+    private static Task<ClusterRun> RunAsync(RedisMonitoringArgs args) =>
         ServerRun.OfAsync(new RedisStandaloneArgs { Monitoring = args });
 }

@@ -65,7 +65,7 @@ public sealed class ExporterTests
     }
 
     private static Task<ClusterRun> RunAsync(string topology, RedisTlsArgs? tls) =>
-        ClusterRun.OfAsync(() => MonitoredTopologies.Declare(topology, new MonitoringArgs(), tls));
+        ClusterRun.OfAsync(() => MonitoredTopologies.Declare(topology, new RedisMonitoringArgs(), tls));
 
     private static IEnumerable<MockResourceArgs> Workloads(ClusterRun run) => run.Mocks.Requests
         .Where(request => request.Type!.StartsWith("kubernetes:apps/", StringComparison.Ordinal))

@@ -14,7 +14,7 @@ public sealed class MonitoringTests
     [InlineData("twemproxy", "ServiceMonitor cache", "ServiceMonitor cache-proxy")]
     public async Task Declare_Monitored_WatchesEveryServer(string what, params string[] monitors)
     {
-        var run = await ClusterRun.OfAsync(() => Declare(what, new MonitoringArgs()));
+        var run = await ClusterRun.OfAsync(() => Declare(what, new RedisMonitoringArgs()));
 
         Assert.Equal(
             [.. monitors, "PrometheusRule cache"],
@@ -37,7 +37,7 @@ public sealed class MonitoringTests
     public async Task Declare_WithoutAlertsAndDashboard_LeavesThemOut()
     {
         var run = await ClusterRun.OfAsync(
-            () => Declare("cluster", new MonitoringArgs { Alerts = false, Dashboard = false }));
+            () => Declare("cluster", new RedisMonitoringArgs { Alerts = false, Dashboard = false }));
 
         Assert.Equal("ServiceMonitor", (string)Assert.Single(ObjectsOf(run))["kind"]!);
         Assert.DoesNotContain(run.Mocks.Requests, request => request.Name == "cache-dashboard");
@@ -48,7 +48,7 @@ public sealed class MonitoringTests
     {
         var found = new Violations("a component");
         MonitoringRules.Check(
-            new MonitoringArgs
+            new RedisMonitoringArgs
             {
                 Image = "redis_exporter",
                 Resources = { Memory = "1Mi" },

@@ -8,7 +8,7 @@ public sealed class ClosedMetricsTests
     [MemberData(nameof(MonitoredTopologies.Names), MemberType = typeof(MonitoredTopologies))]
     public async Task Policies_NoClientIsNamed_AcceptNoStranger(string topology)
     {
-        var run = await ClusterRun.OfAsync(() => MonitoredTopologies.Declare(topology, new MonitoringArgs()));
+        var run = await ClusterRun.OfAsync(() => MonitoredTopologies.Declare(topology, new RedisMonitoringArgs()));
 
         var rules = run.Mocks.Requests
             .Where(request => request.Type!.EndsWith(":NetworkPolicy", StringComparison.Ordinal))

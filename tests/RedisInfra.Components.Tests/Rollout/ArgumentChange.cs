@@ -7,10 +7,10 @@ namespace RedisInfra.Components.Tests.Rollout;
 /// <param name="Path">The argument: "Pod.Labels". "Pool" is the first pool.</param>
 /// <param name="Create">Creates the topology's usual arguments.</param>
 /// <param name="Apply">Changes the argument, and sets others that it needs.</param>
-internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, Action<ComponentArgs> Apply)
+internal sealed record ArgumentChange(string Path, Func<RedisInfraArgs> Create, Action<RedisInfraArgs> Apply)
 {
     /// <summary>Sets the value before the change; null for the usual one.</summary>
-    public Action<ComponentArgs>? Other { get; init; }
+    public Action<RedisInfraArgs>? Other { get; init; }
 
     public PropertyInfo Argument => Find(Changed()).Argument;
 
@@ -23,7 +23,7 @@ internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, A
         return await ChangePreview.OfAsync(before, after) | await ChangePreview.OfAsync(after, before);
     }
 
-    private ComponentArgs Changed()
+    private RedisInfraArgs Changed()
     {
         var args = Create();
         Apply(args);
@@ -31,7 +31,7 @@ internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, A
     }
 
     /// <summary>The same arguments, but this one has its usual value.</summary>
-    private ComponentArgs Unchanged()
+    private RedisInfraArgs Unchanged()
     {
         var args = Changed();
         var (owner, argument) = Find(args);
@@ -47,7 +47,7 @@ internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, A
             ? usual : Activator.CreateInstance(owner.GetType())!;
 
     /// <summary>The owner is null if a group on the way isn't set.</summary>
-    private (object Owner, PropertyInfo Argument) Find(ComponentArgs args)
+    private (object Owner, PropertyInfo Argument) Find(RedisInfraArgs args)
     {
         var names = Path.Split('.');
         var owner = names[..^1].Aggregate<string, object?>(args, (group, name) => name == "Pool"
@@ -55,7 +55,7 @@ internal sealed record ArgumentChange(string Path, Func<ComponentArgs> Create, A
         return (owner!, owner?.GetType().GetProperty(names[^1])!);
     }
 
-    public static Task<ClusterRun> RunAsync(ComponentArgs args) => ClusterRun.OfAsync(() => _ = args switch
+    public static Task<ClusterRun> RunAsync(RedisInfraArgs args) => ClusterRun.OfAsync(() => _ = args switch
     {
         RedisClusterArgs cluster => new RedisCluster("cache", cluster, ClusterRun.OptionsFor(args)),
         RedisSentinelArgs set => new RedisSentinel("cache", set, ClusterRun.OptionsFor(args)),

@@ -10,38 +10,40 @@ namespace RedisInfra.Components.Tests.Rollout;
 [Trait("Category", "Default")]
 public sealed class OnChangeTests
 {
-    private static readonly DataStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
+    private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs.example", Path = "/a" };
 
     private static readonly string[] s_ofRing =
         ["Pool.Shards", "Pool.Weights", "Pool.Hash", "Pool.HashTag", "Pool.Distribution"];
 
-    private static readonly Dictionary<string, Action<RedisServerArgs>> s_inRecords = new()
+    private static readonly Dictionary<string, Action<RedisServerTopologyArgs>> s_inStorage = new()
     {
-        ["Storage.Size"] = args => args.Storage = new DataStorage.Claims { Size = "9Gi" },
-        ["Storage.StorageClass"] = args => args.Storage = new DataStorage.Claims { StorageClass = "fast" },
-        ["Storage.RetentionPolicy"] = args =>
-            args.Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
-        ["Storage.Server"] = args => args.Storage = s_nfs with { Server = "other.example" },
-        ["Storage.Path"] = args => args.Storage = s_nfs with { Path = "/b" },
-        ["Storage.ExportPerMember"] = args => args.Storage = s_nfs with { ExportPerMember = true },
-        ["Storage.MountOptions"] = args => args.Storage = s_nfs with { MountOptions = new() { "hard", "sync" } },
-        ["Storage.SizeLimit"] = args => args.Storage = new DataStorage.Ephemeral { SizeLimit = "9Gi" },
+        ["Server.Storage.Size"] = args => args.Server.Storage = new RedisStorage.Claims { Size = "9Gi" },
+        ["Server.Storage.StorageClass"] = args => args.Server.Storage = new RedisStorage.Claims { StorageClass = "fast" },
+        ["Server.Storage.RetentionPolicy"] = args =>
+            args.Server.Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
+        ["Server.Storage.Server"] = args => args.Server.Storage = new RedisStorage.Nfs { Server = "other", Path = s_nfs.Path },
+        ["Server.Storage.Path"] = args => args.Server.Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = "/b" },
+        ["Server.Storage.ExportPerMember"] = args => args.Server.Storage =
+            new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, ExportPerMember = true },
+        ["Server.Storage.MountOptions"] = args => args.Server.Storage =
+            new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, MountOptions = new() { "hard", "sync" } },
+        ["Server.Storage.SizeLimit"] = args => args.Server.Storage = new RedisStorage.Ephemeral { SizeLimit = "9Gi" },
     };
 
     /// <summary>Another value for arguments that can't be left out.</summary>
     private static readonly Dictionary<string, Action<dynamic>> s_others = new()
     {
-        ["Storage.Server"] = args => args.Storage = s_nfs,
-        ["Storage.Path"] = args => args.Storage = s_nfs,
+        ["Server.Storage.Server"] = args => args.Server.Storage = s_nfs,
+        ["Server.Storage.Path"] = args => args.Server.Storage = s_nfs,
         ["External.Type"] = args => args.External =
             new RedisExternalArgs { Type = RedisServiceType.NodePort, Host = "nodes.example", FirstNodePort = 30400 },
         ["Backups.ScratchSize"] = args => args.Backups.ScratchSize = (Input<string>)"1Gi",
-        ["Restore.ScratchSize"] = args => args.Restore.ScratchSize = (Input<string>)"1Gi",
-        ["Restore.Files"] = args => args.Restore.Files = (List<string>)["other.rdb"],
+        ["Server.Restore.ScratchSize"] = args => args.Server.Restore.ScratchSize = (Input<string>)"1Gi",
+        ["Server.Restore.Files"] = args => args.Server.Restore.Files = (List<string>)["other.rdb"],
         ["Takeover.Service"] = args => args.Takeover.Service = (Input<string>)"third",
         ["Takeover.Nodes"] = args => args.Takeover.Nodes = (InputList<string>)"third:6379",
-        ["Takeover.NutcrackerFile"] = args => args.Takeover.NutcrackerFile = "third.yml",
-        ["Takeover.Deployment"] = args => args.Takeover.Deployment = "third",
+        ["Takeover.NutcrackerFile"] = args => args.Takeover.NutcrackerFile = (Input<string>)"third.yml",
+        ["Takeover.Deployment"] = args => args.Takeover.Deployment = (Input<string>)"third",
         ["External.Host"] = args => args.External.Host = (Input<string>)"other.example",
         ["External.FirstNodePort"] = args => args.External.FirstNodePort = 30600,
     };
@@ -73,21 +75,22 @@ public sealed class OnChangeTests
         .. Of(() => new RedisStandaloneArgs(), Standalone.ArgsTests.Changes),
         .. Of(Twemproxy.Variants.Default, Twemproxy.ArgsTests.Changes),
         .. Of(() => new ZookeeperEnsembleArgs(), Zookeeper.ArgsTests.Changes),
-        .. Of<RedisServerArgs>(() => new RedisClusterArgs(), s_inRecords),
-        .. Of<RedisServerArgs>(() => new RedisStandaloneArgs(), s_inRecords),
+        .. Of<RedisServerTopologyArgs>(() => new RedisClusterArgs(), s_inStorage),
+        .. Of<RedisServerTopologyArgs>(() => new RedisStandaloneArgs(), s_inStorage),
 
         // Changes that do something else than the first of their argument.
         .. Of(() => new RedisStandaloneArgs(), new()
         {
-            ["Config"] = args => args.Config = new() { ["databases"] = "32" },
-            ["Persistence"] = args => args.Persistence = RedisPersistence.None,
-            ["Storage.Size"] = args => args.Storage = s_nfs with { Size = "9Gi" },
+            ["Server.Config"] = args => args.Server.Config = new() { ["databases"] = "32" },
+            ["Server.Persistence"] = args => args.Server.Persistence = RedisPersistence.None,
+            ["Server.Storage.Size"] = args => args.Server.Storage =
+            new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, Size = "9Gi" },
             ["Tls"] = args => args.Tls = new(),
         }),
         .. Of(Twemproxy.Variants.Default, new()
         {
-            ["Pool.Config"] = args => args.Pools[0].Config = new() { ["tcp-backlog"] = "600" },
-            ["Pool.Persistence"] = args => args.Pools[0].Persistence = RedisPersistence.None,
+            ["Pool.Server.Config"] = args => args.Pools[0].Server.Config = new() { ["tcp-backlog"] = "600" },
+            ["Pool.Server.Persistence"] = args => args.Pools[0].Server.Persistence = RedisPersistence.None,
             ["Tls"] = args => args.Tls = new(),
         }),
         .. Of(
@@ -123,10 +126,10 @@ public sealed class OnChangeTests
                 change => $"Backups.{change.Key}",
                 change => new Action<RedisStandaloneArgs>(args => change.Value(args.Backups!)))),
         .. Of(
-            () => new RedisStandaloneArgs { Restore = Backups.RestoreTests.Usual() },
+            () => new RedisStandaloneArgs { Server = { Restore = Backups.RestoreTests.Usual() } },
             Backups.RestoreTests.Changes.ToDictionary(
-                change => $"Restore.{change.Key}",
-                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Restore!)))),
+                change => $"Server.Restore.{change.Key}",
+                change => new Action<RedisStandaloneArgs>(args => change.Value(args.Server.Restore!)))),
         .. Of(
             () => new RedisStandaloneArgs { Takeover = new() { Service = "old" } },
             Takeover.TakeoverTests.Changes.ToDictionary(
@@ -142,7 +145,7 @@ public sealed class OnChangeTests
     }
 
     private static IEnumerable<ArgumentChange> Of<T>(Func<T> create, Dictionary<string, Action<T>> changes)
-        where T : ComponentArgs => changes.Select(
+        where T : RedisInfraArgs => changes.Select(
         change => new ArgumentChange(change.Key, create, args => change.Value((T)args))
         {
             Other = s_others.GetValueOrDefault(change.Key),

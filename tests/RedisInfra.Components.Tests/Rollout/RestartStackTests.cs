@@ -29,7 +29,7 @@ public sealed class RestartStackTests
     [Theory, Topologies(Except = "zookeeper")]
     public async Task Up_ServersCouldNotLoadTheirData_IsRefusedDespiteConsent(string topology)
     {
-        var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, allowDataLoss: [always]");
+        var stack = await DeployAsync(topology, "resources: { memory: 256Mi }, cache: true");
 
         await stack.RefusesAsync(
             "maxMemoryPercent: 10, image: 'redis:7.0.15'",
@@ -89,7 +89,7 @@ public sealed class RestartStackTests
     [InlineData("zookeeper", "servers: 1")]
     public async Task Up_OnlyCopyIsInItsPod_IsRefusedUnlessItIsACache(string topology, string settings)
     {
-        const string AsCache = $"{Restart}, allowDataLoss: [always]";
+        const string AsCache = $"{Restart}, cache: true";
         var stack = await DeployAsync(topology, $"{Ephemeral}, {settings}");
 
         await stack.RefusesAsync(Restart, "RI4801 ");

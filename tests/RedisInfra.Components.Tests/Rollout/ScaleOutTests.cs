@@ -4,7 +4,7 @@ namespace RedisInfra.Components.Tests.Rollout;
 public sealed class ScaleOutTests
 {
     /// <summary>The arguments of each topology after a number of steps outwards.</summary>
-    private static readonly Dictionary<string, Func<int, ComponentArgs>> s_scaleOuts = new()
+    private static readonly Dictionary<string, Func<int, RedisInfraArgs>> s_scaleOuts = new()
     {
         ["cluster shards"] = steps => new RedisClusterArgs { Shards = 3 + steps, External = new(), Tls = new() },
         ["cluster replicas"] = steps => new RedisClusterArgs { ReplicasPerShard = 1 + steps },
@@ -32,9 +32,9 @@ public sealed class ScaleOutTests
         Assert.Empty(await ChangePreview.ReplacedAsync(before, after));
     }
 
-    private static ComponentArgs WithMonitoringAndBackups(ComponentArgs args)
+    private static RedisInfraArgs WithMonitoringAndBackups(RedisInfraArgs args)
     {
-        if (args is RedisComponentArgs redis)
+        if (args is RedisTopologyArgs redis)
         {
             redis.Monitoring = new();
             redis.Backups = Backups.ArgsTests.Usual();

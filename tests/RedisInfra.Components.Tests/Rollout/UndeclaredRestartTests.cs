@@ -75,7 +75,7 @@ public sealed class UndeclaredRestartTests
             if (request is { Verb: "delete", Kind: Kinds.Pod, Name: "cache-0" })
                 throw new IOException("interrupted");
         };
-        await Assert.ThrowsAnyAsync<Exception>(() => stack.UpAsync($"{Restart}, allowDataLoss: [always]"));
+        await Assert.ThrowsAnyAsync<Exception>(() => stack.UpAsync($"{Restart}, cache: true"));
         await stack.RefusesAsync(Restart, "RI4801 ");
 
         await stack.UpAsync();

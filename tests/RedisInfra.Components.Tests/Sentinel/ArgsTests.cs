@@ -12,7 +12,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<RedisSentinelArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisSentinelArgs>(),
-        .. ArgsChanges.Of("Resources", (RedisSentinelArgs args) => args.Resources),
+        .. ArgsChanges.Of("Server.Resources", (RedisSentinelArgs args) => args.Server.Resources),
         .. ArgsChanges.Of("SentinelResources", (RedisSentinelArgs args) => args.SentinelResources),
         .. ArgsChanges.Of("Proxy.Resources", (RedisSentinelArgs args) => args.Proxy!.Resources),
         .. ArgsChanges.Of("SentinelService", (RedisSentinelArgs args) => args.SentinelService),
@@ -30,8 +30,8 @@ public sealed class ArgsTests
         ["DownAfter"] = args => args.DownAfter = TimeSpan.FromSeconds(20),
         ["FailoverTimeout"] = args => args.FailoverTimeout = TimeSpan.FromSeconds(200),
         ["MinReplicasToWrite"] = args => args.MinReplicasToWrite = 1,
-        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
-        ["Persistence"] = args => args.Persistence = RedisPersistence.Both(),
+        ["Server.Storage"] = args => args.Server.Storage = new RedisStorage.Ephemeral(),
+        ["Server.Persistence"] = args => args.Server.Persistence = RedisPersistence.Both(),
         ["Placement.FaultTolerance"] = args => args.Placement.FaultTolerance = RedisFaultTolerance.Node,
         ["Placement.Spread"] = args => args.Placement.Spread = RedisSpread.Required,
         ["Placement.TopologyKey"] = args => args.Placement.TopologyKey = "topology.kubernetes.io/zone",

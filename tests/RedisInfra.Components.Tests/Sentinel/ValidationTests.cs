@@ -38,7 +38,7 @@ public sealed class ValidationTests
             DownAfter = TimeSpan.FromMilliseconds(100),
             FailoverTimeout = TimeSpan.FromSeconds(1),
             MinReplicasToWrite = 1,
-            Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
+            Server = { Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete } },
             Users =
             [
                 new RedisUserArgs { Name = "my app", Rules = "+get" },
@@ -67,12 +67,15 @@ public sealed class ValidationTests
                 Image = "haproxy:latest",
                 Resources = { Memory = "16Mi" },
             },
-            Resources = { Memory = "16Mi" },
+            Server =
+            {
+                Resources = { Memory = "16Mi" },
+                MaxMemoryPercent = 95,
+                Config = { ["Replica-Priority"] = "1", ["requirepass"] = "no" },
+            },
             SentinelResources = { Memory = "16Mi" },
-            MaxMemoryPercent = 95,
             Password = "a, b",
             SentinelPassword = "short",
-            Config = { ["Replica-Priority"] = "1", ["requirepass"] = "no" },
             Users =
             [
                 new RedisUserArgs
@@ -107,6 +110,6 @@ public sealed class ValidationTests
         {
             Replicas = 1,
             MinReplicasToWrite = 1,
-            Storage = new DataStorage.Ephemeral(),
+            Server = { Storage = new RedisStorage.Ephemeral() },
         })));
 }

@@ -17,7 +17,7 @@ internal static class Variants
             PasswordSecret = new() { Name = "shop", Key = "redis" },
             Users = [new() { Name = "app", PasswordSecret = new() { Name = "app", Key = "redis", Revision = "2" } }],
         },
-        ["monitored"] = () => new RedisSentinelArgs { Monitoring = new MonitoringArgs() },
+        ["monitored"] = () => new RedisSentinelArgs { Monitoring = new RedisMonitoringArgs() },
     };
 
     public static TheoryData<string> Names => [.. s_all.Keys];
@@ -27,8 +27,7 @@ internal static class Variants
     /// <summary>The fourth scenario: a cache behind three internal load balancers.</summary>
     public static RedisSentinelArgs Scenario() => new()
     {
-        Storage = new DataStorage.Ephemeral(),
-        Persistence = RedisPersistence.None,
+        Server = { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None },
         Password = GivenPassword,
         Proxy = new RedisSentinelProxyArgs { WriteService = Internal(), ReadService = Internal() },
         SentinelService = Internal(),
@@ -52,12 +51,15 @@ internal static class Variants
         Image = "registry.example/redis:7.2.5",
         ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
-        Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
+        Server =
+        {
+            Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+            Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
+            MaxMemoryPercent = 50,
+            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+            Config = { ["slowlog-max-len"] = "256" },
+        },
         Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
-        MaxMemoryPercent = 50,
-        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
-        Config = { ["slowlog-max-len"] = "256" },
         Users =
         [
             new RedisUserArgs { Name = "web", Rules = "~web:*  +@read +@write" },

@@ -4,8 +4,8 @@ namespace RedisInfra.Components.Tests.Servers;
 
 public sealed class DataLossTests
 {
-    private static readonly DataStorage s_claims = new DataStorage.Claims();
-    private static readonly DataStorage s_nfs = new DataStorage.Nfs { Server = "nfs", Path = "/export" };
+    private static readonly RedisStorage s_claims = new RedisStorage.Claims();
+    private static readonly RedisStorage s_nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
 
     /// <summary>What a preview says of each persistence, as a file.</summary>
     [Fact]
@@ -17,12 +17,12 @@ public sealed class DataLossTests
             ("rdb", RedisPersistence.Rdb()),
             ("rdb, no rule of one change", RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(1), 100))),
             ("aof everysec", RedisPersistence.Aof()),
-            ("aof always", RedisPersistence.Aof(AofSync.Always)),
-            ("aof by the system", RedisPersistence.Aof(AofSync.BySystem)),
+            ("aof always", RedisPersistence.Aof(RedisAofSync.Always)),
+            ("aof by the system", RedisPersistence.Aof(RedisAofSync.BySystem)),
             ("both", RedisPersistence.Both()),
         ];
-        (string Name, DataStorage Value)[] places =
-            [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new DataStorage.Ephemeral())];
+        (string Name, RedisStorage Value)[] places =
+            [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new RedisStorage.Ephemeral())];
         Snapshots.CheckText("data-loss", string.Join('\n', all.SelectMany(persistence => places.Select(
             place => $"{persistence.Name} on {place.Name}: {DataLoss.From(place.Value, persistence.Value).Text}"))));
     }
@@ -42,7 +42,7 @@ public sealed class DataLossTests
     [Fact]
     public void Of_BothAndAof_AreTheSame()
     {
-        foreach (var sync in new[] { AofSync.EverySecond, AofSync.Always, AofSync.BySystem })
+        foreach (var sync in new[] { RedisAofSync.EverySecond, RedisAofSync.Always, RedisAofSync.BySystem })
         {
             Assert.Equal(
                 DataLoss.From(s_claims, RedisPersistence.Aof(sync)),

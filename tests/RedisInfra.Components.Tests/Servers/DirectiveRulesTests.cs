@@ -49,8 +49,8 @@ public sealed class DirectiveRulesTests
     {
         foreach (var topology in s_topologies)
         {
-            var inConfig = Assert.Single(await CheckAsync(topology, new() { Config = { [name] = value } }));
-            var inOther = Assert.Single(await CheckAsync(topology, new() { UnsupportedConfig = { [name] = value } }));
+            var inConfig = Assert.Single(await CheckAsync(topology, new() { Server = { Config = { [name] = value } } }));
+            var inOther = Assert.Single(await CheckAsync(topology, new() { Server = { UnsupportedConfig = { [name] = value } } }));
 
             Assert.DoesNotContain("UnsupportedConfig", $"{inConfig}");
             Assert.StartsWith("UnsupportedConfig", inOther.Argument);
@@ -69,8 +69,8 @@ public sealed class DirectiveRulesTests
     {
         foreach (var topology in s_topologies)
         {
-            var inConfig = await CheckAsync(topology, new() { Config = { [name] = "1" } });
-            var inOther = await CheckAsync(topology, new() { UnsupportedConfig = { [name] = "1" } });
+            var inConfig = await CheckAsync(topology, new() { Server = { Config = { [name] = "1" } } });
+            var inOther = await CheckAsync(topology, new() { Server = { UnsupportedConfig = { [name] = "1" } } });
 
             var refusals = allowedIn.Contains($"{topology}") ? 0 : 1;
             Assert.Equal((topology, refusals, refusals), (topology, inConfig.Count, inOther.Count));
@@ -85,10 +85,10 @@ public sealed class DirectiveRulesTests
     [InlineData("repl-diskless-load", "swapdb", "move it to `UnsupportedConfig`")]
     public async Task Check_UnknownDirective_NeedsUnsupportedConfig(string name, string value, string advice)
     {
-        var found = await CheckAsync(BackupTopology.Sentinel, new() { Config = { [name] = value } });
+        var found = await CheckAsync(BackupTopology.Sentinel, new() { Server = { Config = { [name] = value } } });
 
         Assert.Contains(advice, Assert.Single(found).Remedy);
-        Assert.Empty(await CheckAsync(BackupTopology.Sentinel, new() { UnsupportedConfig = { [name] = value } }));
+        Assert.Empty(await CheckAsync(BackupTopology.Sentinel, new() { Server = { UnsupportedConfig = { [name] = value } } }));
     }
 
     [Fact]
@@ -96,8 +96,11 @@ public sealed class DirectiveRulesTests
     {
         var args = new RedisStandaloneArgs
         {
-            Config = { ["databases"] = "32", ["lua-time-limit"] = "1", ["busy-reply-threshold"] = "2" },
-            UnsupportedConfig = { ["DATABASES"] = "1" },
+            Server =
+            {
+                Config = { ["databases"] = "32", ["lua-time-limit"] = "1", ["busy-reply-threshold"] = "2" },
+                UnsupportedConfig = { ["DATABASES"] = "1" },
+            },
         };
 
         var found = await CheckAsync(BackupTopology.Standalone, args);
@@ -122,8 +125,8 @@ public sealed class DirectiveRulesTests
         Assert.Equal(KnownDirectives.Names.Order(), swept.Keys.Order());
         foreach (var (name, value) in swept)
         {
-            var inSet = await CheckAsync(BackupTopology.Sentinel, new() { Config = { [name] = value } });
-            var inCluster = await CheckAsync(BackupTopology.Cluster, new() { Config = { [name] = value } });
+            var inSet = await CheckAsync(BackupTopology.Sentinel, new() { Server = { Config = { [name] = value } } });
+            var inCluster = await CheckAsync(BackupTopology.Cluster, new() { Server = { Config = { [name] = value } } });
             Assert.True(inSet.Count == 0 || inCluster.Count == 0, name);
         }
     }

@@ -25,7 +25,7 @@ public sealed class DirectiveStackTests
         var refusal = $"The directive \"{directive.Split(':')[0]}\"";
 
         await stack.RefusesAsync($"config: {{ {directive} }}", refusal);
-        await stack.RefusesAsync($"unsupportedConfig: {{ {directive} }}, allowDataLoss: [always]", refusal);
+        await stack.RefusesAsync($"unsupportedConfig: {{ {directive} }}, cache: true", refusal);
 
         await stack.UpAsync();
         Assert.Equal(before, stack.Versions);

@@ -6,22 +6,21 @@ public sealed class SmallVolumeTests
     [InlineData(4, false)]
     [InlineData(8, true)]
     public async Task Warn_DefaultPvc_DependsOnTheMemory(int gibibytes, bool warns) =>
-        Assert.Equal(warns, await WarnsAsync(new DataStorage.Claims(), gibibytes));
+        Assert.Equal(warns, await WarnsAsync(new RedisStorage.Claims(), gibibytes));
 
     [Fact]
     public async Task Warn_OtherStorage_OnlyWarnsOfAnEnforcedSize()
     {
-        Assert.True(await WarnsAsync(new DataStorage.Ephemeral { SizeLimit = "8Gi" }));
-        Assert.False(await WarnsAsync(new DataStorage.Ephemeral()));
-        Assert.False(await WarnsAsync(new DataStorage.Nfs { Server = "nfs", Path = "/export" }));
+        Assert.True(await WarnsAsync(new RedisStorage.Ephemeral { SizeLimit = "8Gi" }));
+        Assert.False(await WarnsAsync(new RedisStorage.Ephemeral()));
+        Assert.False(await WarnsAsync(new RedisStorage.Nfs { Server = "nfs", Path = "/export" }));
     }
 
-    private static async Task<bool> WarnsAsync(DataStorage storage, int gibibytes = 8)
+    private static async Task<bool> WarnsAsync(RedisStorage storage, int gibibytes = 8)
     {
         var args = new RedisClusterArgs
         {
-            Storage = storage,
-            Resources = new() { Memory = $"{gibibytes}Gi" },
+            Server = { Storage = storage, Resources = new() { Memory = $"{gibibytes}Gi" } },
         };
         var warnings = new Violations("cache");
         ServerRules.WarnOfStorage(args, warnings);

@@ -35,8 +35,11 @@ public sealed class ArgumentTypesTests
         var args = new RedisClusterArgs
         {
             Shards = shards,
-            Resources = { Memory = "2GB", Cpu = "2Gi", CpuLimit = "500M" },
-            Storage = new DataStorage.Claims { Size = "250m" },
+            Server =
+            {
+                Resources = { Memory = "2GB", Cpu = "2Gi", CpuLimit = "500M" },
+                Storage = new RedisStorage.Claims { Size = "250m" },
+            },
             Backups = new() { To = new RedisBackupTarget.S3 { Bucket = "backups" }, ScratchSize = "much" },
         };
 
@@ -49,7 +52,7 @@ public sealed class ArgumentTypesTests
     /// <summary>An initializer adds to the existing collection, so a default item would stay in it.</summary>
     [Fact]
     public void Collections_OfAllArguments_TakeAnInitializer() => Assert.Empty(
-        from type in typeof(ComponentArgs).Assembly.GetExportedTypes()
+        from type in typeof(RedisInfraArgs).Assembly.GetExportedTypes()
         where type.GetConstructor([]) is not null
         from argument in type.GetProperties()
         where argument.PropertyType.IsAssignableTo(typeof(IEnumerable)) && argument.PropertyType != typeof(string)

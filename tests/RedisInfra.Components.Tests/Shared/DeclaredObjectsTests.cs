@@ -60,18 +60,18 @@ public sealed class DeclaredObjectsTests
         _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
     });
 
-    private static readonly DataStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };
+    private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };
 
     private static void Cluster(string name) => _ = new RedisCluster(name, new RedisClusterArgs
     {
-        Storage = s_nfs with { ExportPerMember = true },
+        Server = { Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, ExportPerMember = true } },
     });
 
     private static void Standalone(string name, string space = "default") =>
-        _ = new RedisStandalone(name, new RedisStandaloneArgs { Namespace = space, Storage = s_nfs });
+        _ = new RedisStandalone(name, new RedisStandaloneArgs { Namespace = space, Server = { Storage = s_nfs } });
 
     private static void Watched(string name, string space) => _ = new RedisStandalone(
-        name, new RedisStandaloneArgs { Namespace = space, Monitoring = new MonitoringArgs { Namespace = "watch" } });
+        name, new RedisStandaloneArgs { Namespace = space, Monitoring = new RedisMonitoringArgs { Namespace = "watch" } });
 
     private static void Pool(string name) => _ = new TwemproxyPool(name, new TwemproxyPoolArgs
     {

@@ -116,22 +116,22 @@ public sealed class TransformGuardTests
     public async Task DeletedWith_FinalBackupIsNeeded_IsRefused()
     {
         var refusal = await Assert.ThrowsAnyAsync<Exception>(
-            () => DeclareDeletedWithAsync(new DataStorage.Ephemeral()));
+            () => DeclareDeletedWithAsync(new RedisStorage.Ephemeral()));
 
         refusal.Message.Says("RI2015 ", "the option DeletedWith", "the final backup would be skipped");
     }
 
     [Fact]
-    public Task DeletedWith_NoFinalBackupIsNeeded_IsAccepted() => DeclareDeletedWithAsync(new DataStorage.Claims());
+    public Task DeletedWith_NoFinalBackupIsNeeded_IsAccepted() => DeclareDeletedWithAsync(new RedisStorage.Claims());
 
     private static Task RunAsync(IMocks mocks, Action program) =>
         Deployment.TestAsync(mocks, new() { IsPreview = false }, program);
 
-    private static Task<ClusterRun> DeclareDeletedWithAsync(DataStorage storage) => ClusterRun.OfAsync(() =>
+    private static Task<ClusterRun> DeclareDeletedWithAsync(RedisStorage storage) => ClusterRun.OfAsync(() =>
     {
         var args = new RedisStandaloneArgs
         {
-            Storage = storage,
+            Server = { Storage = storage },
             Backups = new() { To = new RedisBackupTarget.Claim { Name = "backups" } },
         };
         _ = new RedisStandalone("cache", args, new() { DeletedWith = new ConfigMap("owner", new()) });

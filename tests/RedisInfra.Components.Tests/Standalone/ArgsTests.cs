@@ -13,7 +13,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<RedisStandaloneArgs>> Changes { get; } = new(
     [
         .. ArgsChanges.OfServers<RedisStandaloneArgs>(),
-        .. ArgsChanges.Of("Resources", (RedisStandaloneArgs args) => args.Resources),
+        .. ArgsChanges.Of("Server.Resources", (RedisStandaloneArgs args) => args.Server.Resources),
         .. ArgsChanges.Of("Service", (RedisStandaloneArgs args) => args.Service),
         .. ArgsChanges.OfAgent((RedisStandaloneArgs args) => args.Agent),
         .. ArgsChanges.Of("Pod", (RedisStandaloneArgs args) => args.Pod),
@@ -21,8 +21,8 @@ public sealed class ArgsTests
     {
         ["ClusterDomain"] = args => (args.Tls, args.ClusterDomain) = (new(), "example.internal"),
         ["Workload"] = args => args.Workload = RedisStandaloneWorkload.Deployment,
-        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
-        ["Persistence"] = args => args.Persistence = RedisPersistence.Aof(AofSync.BySystem),
+        ["Server.Storage"] = args => args.Server.Storage = new RedisStorage.Ephemeral(),
+        ["Server.Persistence"] = args => args.Server.Persistence = RedisPersistence.Aof(RedisAofSync.BySystem),
     };
 
     public static TheoryData<string> Names => [.. Changes.Keys];

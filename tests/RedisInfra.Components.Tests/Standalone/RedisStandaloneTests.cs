@@ -88,7 +88,7 @@ public sealed class RedisStandaloneTests
     [InlineData(RedisRetentionPolicy.Delete, "delete")]
     public async Task Claim_OnDelete_IsKeptOrGoes(RedisRetentionPolicy onDelete, string policy)
     {
-        var run = await ServerRun.OfAsync(new() { Storage = new DataStorage.Claims { RetentionPolicy = onDelete } });
+        var run = await ServerRun.OfAsync(new() { Server = { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } } });
 
         Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-volumes")["kubernetes"])["claimPolicy"]);
     }
@@ -104,7 +104,6 @@ public sealed class RedisStandaloneTests
             await OutputUtilities.GetValueAsync(server.ConnectionString));
         Assert.True(await Output.IsSecretAsync(server.ConnectionString));
         Assert.Equal("cache-auth", await OutputUtilities.GetValueAsync(server.AuthSecretName));
-        Assert.Contains("up to 2 s", await OutputUtilities.GetValueAsync(server.DataLoss));
         Assert.Contains(
             await OutputUtilities.GetDependenciesAsync(server.Endpoint),
             resource => resource.GetResourceName() == "cache-service");

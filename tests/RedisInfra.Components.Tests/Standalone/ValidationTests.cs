@@ -10,17 +10,26 @@ public sealed class ValidationTests
         string.Join('\n', RedisStandaloneValidation.Check(
             "A-name-that-is-longer-than-pods-can-hold-whatever-one-does", new RedisStandaloneArgs
             {
-                Persistence = RedisPersistence.Rdb(
-                    new RedisSnapshotRule(TimeSpan.FromMilliseconds(1500), 1),
-                    new RedisSnapshotRule(TimeSpan.FromMinutes(1), 0)),
+                Server =
+                {
+                    Persistence = RedisPersistence.Rdb(
+                        new RedisSnapshotRule(TimeSpan.FromMilliseconds(1500), 1),
+                        new RedisSnapshotRule(TimeSpan.FromMinutes(1), 0)),
+                },
             }).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
             {
-                Persistence = RedisPersistence.Rdb(
-                    [.. Enumerable.Repeat(new RedisSnapshotRule(TimeSpan.FromHours(1), 1), 17)]),
+                Server =
+                {
+                    Persistence = RedisPersistence.Rdb(
+                        [.. Enumerable.Repeat(new RedisSnapshotRule(TimeSpan.FromHours(1), 1), 17)]),
+                },
             })).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
             {
                 Workload = RedisStandaloneWorkload.Deployment,
-                Storage = new DataStorage.Nfs { Server = "nfs", Path = "/export", ExportPerMember = true },
+                Server =
+                {
+                    Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export", ExportPerMember = true },
+                },
             }))));
 
     [Fact]
@@ -30,32 +39,34 @@ public sealed class ValidationTests
         {
             Namespace = "My Space",
             Image = "redis",
-            Resources = { Memory = "512m" },
-            MaxMemoryPercent = 100,
-            Password = "a, b",
-            Config = { ["requirepass"] = "x" },
-            Storage = new DataStorage.Nfs
+            Server =
             {
-                Size = "0",
-                Server = " ",
-                Path = "export",
-                MountOptions = "soft",
+                Resources = { Memory = "512m" },
+                MaxMemoryPercent = 100,
+                Config = { ["requirepass"] = "x" },
+                Storage = new RedisStorage.Nfs
+                {
+                    Size = "0",
+                    Server = " ",
+                    Path = "export",
+                    MountOptions = "soft",
+                },
             },
+            Password = "a, b",
             Pod = { UserId = 0 },
             Agent = { Image = "dotnet", Resources = { Memory = "8Mi" }, HangTimeout = TimeSpan.Zero },
             Service = { NodePort = 80, ClientAffinity = TimeSpan.FromDays(2) },
         }).AllAsync()));
 
     [Theory]
-    [InlineData(null, 1)]
-    [InlineData("always", 0)]
-    public void Check_DeploymentWithoutPersistence_MustBeACache(string? allowed, int refusals)
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void Check_DeploymentWithoutPersistence_MustBeACache(bool isCache, int refusals)
     {
         var args = new RedisStandaloneArgs
         {
             Workload = RedisStandaloneWorkload.Deployment,
-            Persistence = RedisPersistence.None,
-            AllowDataLoss = allowed is null ? [] : [allowed],
+            Server = { Persistence = RedisPersistence.None, Cache = isCache },
         };
 
         Assert.Equal(refusals, RedisStandaloneValidation.Check("cache", args).Count());
@@ -66,13 +77,13 @@ public sealed class ValidationTests
     {
         string[] found =
         [
-            .. Warnings(new() { Storage = new DataStorage.Ephemeral() }),
-            .. Warnings(new() { Persistence = RedisPersistence.None }),
+            .. Warnings(new() { Server = { Storage = new RedisStorage.Ephemeral() } }),
+            .. Warnings(new() { Server = { Persistence = RedisPersistence.None } }),
         ];
         Snapshots.CheckText("standalone-warnings", string.Join('\n', found));
         Assert.Empty(Warnings(new()));
         Assert.Empty(Warnings(Variants.Scenario()));
-        Assert.Empty(Warnings(new() { Storage = new DataStorage.Ephemeral(), Persistence = RedisPersistence.None }));
+        Assert.Empty(Warnings(new() { Server = { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None } }));
     }
 
     [Fact]

@@ -9,7 +9,7 @@ internal static class Variants
     {
         ["default"] = () => new RedisStandaloneArgs(),
         ["scenario"] = Scenario,
-        ["restore"] = () => new RedisStandaloneArgs { Restore = Backups.RestoreTests.Usual() },
+        ["restore"] = () => new RedisStandaloneArgs { Server = { Restore = Backups.RestoreTests.Usual() } },
         ["everything"] = Everything,
         ["monitored"] = Monitored,
     };
@@ -23,8 +23,11 @@ internal static class Variants
     public static RedisStandaloneArgs Scenario() => new()
     {
         Workload = RedisStandaloneWorkload.Deployment,
-        Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
-        Persistence = RedisPersistence.Both(),
+        Server =
+        {
+            Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+            Persistence = RedisPersistence.Both(),
+        },
         Service = new RedisServiceArgs
         {
             Type = RedisServiceType.NodePort,
@@ -39,17 +42,20 @@ internal static class Variants
         Image = "registry.example/redis:7.2.5",
         ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
-        Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
-        Resources = new RedisResourcesArgs
+        Server =
         {
-            Memory = "2Gi",
-            Cpu = "500m",
-            CpuLimit = "2",
+            Storage = new RedisStorage.Ephemeral { SizeLimit = "1Gi" },
+            Persistence = RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1)),
+            Resources = new RedisResourcesArgs
+            {
+                Memory = "2Gi",
+                Cpu = "500m",
+                CpuLimit = "2",
+            },
+            MaxMemoryPercent = 50,
+            MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+            Config = { ["slowlog-max-len"] = "256" },
         },
-        MaxMemoryPercent = 50,
-        MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
-        Config = { ["slowlog-max-len"] = "256" },
         Service = new RedisServiceArgs
         {
             Type = RedisServiceType.LoadBalancer,
@@ -69,7 +75,7 @@ internal static class Variants
 
     private static RedisStandaloneArgs Monitored() => new()
     {
-        Monitoring = new MonitoringArgs
+        Monitoring = new RedisMonitoringArgs
         {
             Image = "registry.example/redis_exporter:v1.92.1",
             Resources = new RedisResourcesArgs

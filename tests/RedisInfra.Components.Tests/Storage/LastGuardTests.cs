@@ -65,7 +65,7 @@ public sealed class LastGuardTests
     [InlineData("deployment", "statefulSet")]
     public async Task Up_EphemeralServerGetsTheOtherKindOfWorkload_IsRefused(string before, string after)
     {
-        var cache = $"{FakeStack.Ephemeral}, allowDataLoss: [always]";
+        var cache = $"{FakeStack.Ephemeral}, cache: true";
         var stack = await FakeStack.DeployAsync("standalone", $"{cache}, workload: {before}");
 
         await stack.RefusesAsync($"workload: {after}", "Workload would change from ");

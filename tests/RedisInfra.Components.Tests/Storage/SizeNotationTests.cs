@@ -19,8 +19,11 @@ public sealed class SizeNotationTests
     {
         var run = await ClusterRun.OfAsync(new RedisClusterArgs
         {
-            Storage = new DataStorage.Claims { Size = size },
-            Resources = new() { Memory = size, Cpu = cpu },
+            Server =
+            {
+                Storage = new RedisStorage.Claims { Size = size },
+                Resources = new() { Memory = size, Cpu = cpu },
+            },
         });
         string[] names = ["cache-shard-0", "cache-shard-0-volumes", "cache-data-check"];
         return [.. names.Select(name => JsonSerializer.Serialize(run.Mocks.InputsOf(name)))];

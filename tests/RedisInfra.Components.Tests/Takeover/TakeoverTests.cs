@@ -72,7 +72,7 @@ public sealed class TakeoverTests
         async Task<ResourceState> DeclareAsync(RedisTakeoverArgs source, string memory)
         {
             var run = await ServerRun.OfAsync(
-                new() { Namespace = "prod", Takeover = source, Resources = new() { Memory = memory } });
+                new() { Namespace = "prod", Takeover = source, Server = { Resources = new() { Memory = memory } } });
             var request = run.Mocks.Requests.Single(found => found.Name == step);
             return new(ProviderMocks.UrnOf(request), ProviderMocks.ToBag(request.Inputs), []);
         }
@@ -129,7 +129,7 @@ public sealed class TakeoverTests
         var found = await RedisStandaloneValidation.Check("cache", new()
         {
             ServiceAliases = ["cache", "a/b/c"],
-            Restore = Backups.RestoreTests.Usual(),
+            Server = { Restore = Backups.RestoreTests.Usual() },
             Takeover = new() { Service = "old", Nodes = { "redis://:hidden@old:6379" }, MaxPause = TimeSpan.Zero },
         }).AllAsync();
 

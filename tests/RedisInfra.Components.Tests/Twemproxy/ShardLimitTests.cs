@@ -10,7 +10,7 @@ public sealed class ShardLimitTests
         int replicas, string secret, int mebibytes, long bytes)
     {
         var args = Variants.Default();
-        args.Pools = [new() { ReplicasPerShard = replicas, Resources = { Memory = $"{mebibytes}Mi" } }];
+        args.Pools = [new() { ReplicasPerShard = replicas, Server = { Resources = { Memory = $"{mebibytes}Mi" } } }];
 
         var run = await ProxyRun.OfAsync(args);
 

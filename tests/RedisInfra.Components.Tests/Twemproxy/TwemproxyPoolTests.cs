@@ -141,7 +141,7 @@ public sealed class TwemproxyPoolTests
         var args = Variants.Scenario();
         args.Namespace = OutputUtilities.CreateUnknown("data");
         args.Password = OutputUtilities.CreateUnknown("a-password-to-come");
-        args.Pools[0].Config = new InputMap<string> { ["slowlog-max-len"] = OutputUtilities.CreateUnknown("1") };
+        args.Pools[0].Server.Config = new InputMap<string> { ["slowlog-max-len"] = OutputUtilities.CreateUnknown("1") };
         var run = await ProxyRun.OfAsync(args, preview: true);
 
         Assert.Equal(

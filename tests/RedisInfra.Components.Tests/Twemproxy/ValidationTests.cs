@@ -59,12 +59,15 @@ public sealed class ValidationTests
                 new TwemproxyServerPoolArgs
                 {
                     Name = "alpha",
-                    Resources = { Memory = "512m" },
-                    MaxMemoryPercent = 100,
-                    Config = { ["requirepass"] = "x" },
-                    Storage = new DataStorage.Nfs
+                    Server =
                     {
-                        Size = "0", Server = " ", Path = "export", MountOptions = "soft",
+                        Resources = { Memory = "512m" },
+                        MaxMemoryPercent = 100,
+                        Config = { ["requirepass"] = "x" },
+                        Storage = new RedisStorage.Nfs
+                        {
+                            Size = "0", Server = " ", Path = "export", MountOptions = "soft",
+                        },
                     },
                 },
             ],
@@ -82,8 +85,11 @@ public sealed class ValidationTests
                     Name = "carts",
                     Timeout = null,
                     EjectAfterFailures = 3,
-                    Storage = new DataStorage.Nfs { Server = "nfs", Path = "/export" },
-                    Persistence = new RedisPersistence { AppendOnly = AofSync.Always },
+                    Server =
+                    {
+                        Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export" },
+                        Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Always },
+                    },
                 },
                 new TwemproxyServerPoolArgs { Name = "pages", Hash = TwemproxyHash.Crc32 },
             ],
@@ -99,7 +105,7 @@ public sealed class ValidationTests
             [
                 new TwemproxyServerPoolArgs
                 {
-                    EjectAfterFailures = 3, Storage = new DataStorage.Ephemeral(),
+                    EjectAfterFailures = 3, Server = { Storage = new RedisStorage.Ephemeral() },
                 },
             ],
         }));
@@ -118,7 +124,7 @@ public sealed class ValidationTests
                 HashTag = "{",
                 Timeout = TimeSpan.Zero,
                 EjectAfterFailures = 0, EjectFor = TimeSpan.Zero,
-                Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
+                Server = { Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete } },
             },
             new TwemproxyServerPoolArgs { Name = "beta" },
             new TwemproxyServerPoolArgs { Name = "beta" },

@@ -28,7 +28,7 @@ internal static class Variants
             {
                 Name = "alpha",
                 Shards = 4,
-                Storage = new DataStorage.Nfs { Server = "nfs.example", Path = "/export/redis" },
+                Server = { Storage = new RedisStorage.Nfs { Server = "nfs.example", Path = "/export/redis" } },
             },
         ],
         Proxy = { Image = Image },
@@ -47,7 +47,7 @@ internal static class Variants
             new TwemproxyServerPoolArgs { Name = "beta", Port = 22122, Shards = 1, ReplicasPerShard = 1 },
         ],
         Proxy = { Image = Image },
-        Monitoring = new MonitoringArgs(),
+        Monitoring = new RedisMonitoringArgs(),
     };
 
     private static TwemproxyPoolArgs Everything() => new()
@@ -65,14 +65,17 @@ internal static class Variants
                 Weights = new Dictionary<int, int> { [1] = 2 },
                 Timeout = TimeSpan.FromSeconds(1),
                 Preconnect = true,
-                Storage = new DataStorage.Claims { Size = "20Gi", StorageClass = "fast" },
-                Persistence = new RedisPersistence { AppendOnly = AofSync.Always, Snapshots = false },
-                Resources = new RedisResourcesArgs
+                Server =
                 {
-                    Memory = "2Gi", Cpu = "500m", CpuLimit = "2",
+                    Storage = new RedisStorage.Claims { Size = "20Gi", StorageClass = "fast" },
+                    Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Always, Snapshots = false },
+                    Resources = new RedisResourcesArgs
+                    {
+                        Memory = "2Gi", Cpu = "500m", CpuLimit = "2",
+                    },
+                    MaxMemoryPercent = 50,
+                    Config = { ["slowlog-max-len"] = "256" },
                 },
-                MaxMemoryPercent = 50,
-                Config = { ["slowlog-max-len"] = "256" },
             },
             new TwemproxyServerPoolArgs
             {
@@ -82,9 +85,12 @@ internal static class Variants
                 HashTag = null,
                 Timeout = null,
                 EjectAfterFailures = 5, EjectFor = TimeSpan.FromSeconds(10),
-                Storage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
-                Persistence = new RedisPersistence { AppendOnly = AofSync.Off, Snapshots = false },
-                MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+                Server =
+                {
+                    Storage = new RedisStorage.Ephemeral { SizeLimit = "1Gi" },
+                    Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Off, Snapshots = false },
+                    MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+                },
             },
         ],
         Proxy = new TwemproxyProxyArgs

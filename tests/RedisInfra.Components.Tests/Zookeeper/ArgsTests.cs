@@ -21,21 +21,21 @@ public sealed class ArgsTests
         .. ArgsChanges.Of("Pod", (ZookeeperEnsembleArgs args) => args.Pod),
     ])
     {
-        ["AllowDataLoss"] = args => args.AllowDataLoss = ["always"],
+        ["AllowDataLoss"] = args => args.AllowDataLoss = ["change-0123abcd"],
         ["Servers"] = args => args.Servers = 5,
-        ["Storage"] = args => args.Storage = new DataStorage.Ephemeral(),
-        ["LogStorage"] = args => args.LogStorage = new DataStorage.Ephemeral(),
+        ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
+        ["LogStorage"] = args => args.LogStorage = new RedisStorage.Ephemeral(),
         ["Placement.FaultTolerance"] = args => args.Placement.FaultTolerance = RedisFaultTolerance.Node,
         ["Placement.Spread"] = args => args.Placement.Spread = RedisSpread.Required,
         ["Placement.TopologyKey"] = args => args.Placement.TopologyKey = "zone",
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =
-            (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
+            (new RedisMonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "zookeeper:3.8.4",
         ["HeapPercent"] = args => args.HeapPercent = 50,
         ["Password"] = args => args.Password = "another-password",
         ["Config"] = args => args.Config = new InputMap<string> { ["snapCount"] = "1000" },
         ["Metrics"] = args => args.Metrics = true,
-        ["Monitoring"] = args => args.Monitoring = new MonitoringArgs(),
+        ["Monitoring"] = args => args.Monitoring = new RedisMonitoringArgs(),
         ["ServerServices"] = args => args.ServerServices = RedisServiceType.NodePort,
         ["ServerNodePorts"] = args =>
             (args.ServerServices, args.ServerNodePorts) = (RedisServiceType.NodePort, [30001, 30002, 30003]),

@@ -26,7 +26,7 @@ internal static class Variants
     /// <summary>The seventh scenario: on NFS, with a node port for each server.</summary>
     public static ZookeeperEnsembleArgs Scenario() => new()
     {
-        Storage = new DataStorage.Nfs
+        Storage = new RedisStorage.Nfs
         {
             Server = "nfs.example",
             Path = "/export/zookeeper",
@@ -39,18 +39,18 @@ internal static class Variants
     /// <summary>Data on exports of the servers' own, the log on claims.</summary>
     private static ZookeeperEnsembleArgs ExportEach() => new()
     {
-        Storage = new DataStorage.Nfs
+        Storage = new RedisStorage.Nfs
         {
             Server = "nfs.example",
             Path = "/export/zookeeper",
             ExportPerMember = true,
         },
-        LogStorage = new DataStorage.Claims { Size = "2Gi" },
+        LogStorage = new RedisStorage.Claims { Size = "2Gi" },
     };
 
     private static ZookeeperEnsembleArgs Monitored() => new()
     {
-        Monitoring = new MonitoringArgs { Namespace = "watching", Labels = { ["release"] = "prometheus" } },
+        Monitoring = new RedisMonitoringArgs { Namespace = "watching", Labels = { ["release"] = "prometheus" } },
     };
 
     private static ZookeeperEnsembleArgs Everything() => new()
@@ -60,8 +60,8 @@ internal static class Variants
         Image = "registry.example/zookeeper:3.9.3",
         ImagePullPolicy = RedisImagePullPolicy.Always,
         ImagePullSecrets = { "registry" },
-        Storage = new DataStorage.Claims { Size = "4Gi", StorageClass = "slow" },
-        LogStorage = new DataStorage.Ephemeral { SizeLimit = "1Gi" },
+        Storage = new RedisStorage.Claims { Size = "4Gi", StorageClass = "slow" },
+        LogStorage = new RedisStorage.Ephemeral { SizeLimit = "1Gi" },
         Placement = { Spread = RedisSpread.Required, TopologyKey = "topology.kubernetes.io/zone" },
         Resources = new RedisResourcesArgs
         {

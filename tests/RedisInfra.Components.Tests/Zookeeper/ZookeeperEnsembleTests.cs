@@ -25,7 +25,7 @@ public sealed class ZookeeperEnsembleTests
     [InlineData(3, 3)]
     public async Task FoundedSecret_EphemeralStorage_LetsOnlyASingleServerStartEmpty(int servers, int formedSize)
     {
-        var run = await Variants.RunAsync(new() { Servers = servers, Storage = new DataStorage.Ephemeral() });
+        var run = await Variants.RunAsync(new() { Servers = servers, Storage = new RedisStorage.Ephemeral() });
 
         Assert.Matches($@"founded\W+{formedSize}", ArgsChanges.Declared(run));
     }
@@ -80,8 +80,8 @@ public sealed class ZookeeperEnsembleTests
         string.Join('\n', ZookeeperValidation.Check("A-name", new ZookeeperEnsembleArgs
         {
             Servers = 4,
-            Storage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
-            LogStorage = new DataStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Retain },
+            Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
+            LogStorage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Retain },
             ServerNodePorts = [30001, 30001, 80],
         })));
 
@@ -99,11 +99,11 @@ public sealed class ZookeeperEnsembleTests
             {
                 ["server.4"] = "x", ["dataDir"] = "/x", ["a key"] = "x", ["snapCount"] = "", ["tickTime"] = "1\n2",
             },
-            Storage = new DataStorage.Claims { Size = "0" },
-            LogStorage = new DataStorage.Nfs { Server = " ", Path = "export" },
+            Storage = new RedisStorage.Claims { Size = "0" },
+            LogStorage = new RedisStorage.Nfs { Server = " ", Path = "export" },
             Pod = { UserId = 0 },
             Service = { NodePort = 80, ClientAffinity = TimeSpan.FromDays(2) },
-            Monitoring = new MonitoringArgs { Namespace = "Over There" },
+            Monitoring = new RedisMonitoringArgs { Namespace = "Over There" },
         }).AllAsync()));
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class ZookeeperEnsembleTests
         Assert.Equal(["RI2342 LogStorage"], Warnings(new()
         {
             Servers = 1,
-            LogStorage = new DataStorage.Ephemeral(),
+            LogStorage = new RedisStorage.Ephemeral(),
         }));
         Assert.Empty(Warnings(Variants.Scenario()));
     }

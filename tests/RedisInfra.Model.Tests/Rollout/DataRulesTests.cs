@@ -281,7 +281,7 @@ public sealed class DataRulesTests
         Assert.Null(new Consent("always", again).Refusal(loss));
         Assert.NotNull(new Consent("always", change).Refusal(doubt));
         Assert.NotNull(new Consent($"always,{code}", change).Refusal(loss with { Kind = RiskKind.Outage }));
-        Assert.Equal(["true"], Consent.Invalid(["always", "true", code]));
+        Assert.Equal(["always", "true"], Consent.Invalid(["always", "true", code]));
     }
 
     [Fact]

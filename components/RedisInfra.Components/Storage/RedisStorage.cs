@@ -5,14 +5,14 @@ namespace RedisInfra.Components;
 /// <summary>
 /// The storage of the members' data: <see cref="Claims"/>, <see cref="Nfs"/> or <see cref="Ephemeral"/>.
 /// </summary>
-public abstract record DataStorage
+public abstract class RedisStorage
 {
-    private DataStorage()
+    private RedisStorage()
     {
     }
 
     /// <summary>A PersistentVolumeClaim for each member, from a storage class.</summary>
-    public sealed record Claims : DataStorage
+    public sealed class Claims : RedisStorage
     {
         /// <summary>
         /// The size of each member's volume. You can increase the size while the pods run, if the storage class allows
@@ -43,7 +43,7 @@ public abstract record DataStorage
     /// must squash all users to a user that can write, because RedisInfra never changes the owner of a file. The files
     /// stay when a member is removed or everything is destroyed, and a later member with the same name uses them again.
     /// </summary>
-    public sealed record Nfs : DataStorage
+    public sealed class Nfs : RedisStorage
     {
         /// <summary>The NFS server. It can't be changed once the servers exist.</summary>
         /// <value>A host name or address.</value>
@@ -84,7 +84,7 @@ public abstract record DataStorage
     }
 
     /// <summary>A folder on the node that is deleted with the pod. The data then survives only on replicas.</summary>
-    public sealed record Ephemeral : DataStorage
+    public sealed class Ephemeral : RedisStorage
     {
         /// <summary>The amount that a pod can write before Kubernetes evicts it.</summary>
         /// <value>

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// The monitoring of a component's servers: an exporter, alerts for Prometheus and a dashboard for Grafana.
 /// If the Prometheus operator isn't installed, previews warn about it, and everything else is created.
 /// </summary>
-public sealed class MonitoringArgs : ResourceArgs
+public sealed class RedisMonitoringArgs : ResourceArgs
 {
     /// <summary>The image of redis_exporter, or of an exporter with the same environment variables.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.RedisExporter"/> unless set.</value>
@@ -34,7 +34,7 @@ public sealed class MonitoringArgs : ResourceArgs
     /// <summary>The interval at which Prometheus reads the metrics.</summary>
     /// <value>Whole seconds, 5 s to 2 min; 30 s unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public Input<TimeSpan> Interval { get; set; } = MonitoringDefaults.Interval;
+    public TimeSpan Interval { get; set; } = MonitoringDefaults.Interval;
 
     /// <summary>Whether alerts are created.</summary>
     /// <value>true unless set.</value>

@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// The Kubernetes cluster in which the redisinfra provider writes passwords and files, and connects to the servers. A
 /// component with its own Kubernetes provider needs these settings, with the same values as that provider.
 /// </summary>
-public sealed class KubernetesAccessArgs : ResourceArgs
+public sealed class RedisKubernetesArgs : ResourceArgs
 {
     /// <summary>The context of the kubeconfig.</summary>
     /// <value>A name; the current context unless set.</value>
