@@ -51,8 +51,12 @@ public sealed class OwnProgramTests
 
         await RunAsync(
             () => Declare(
-                "standalone", isOfTheStack ? null : new() { Kubeconfig = Text },
-                new() { ResourceTransformations = { See } }),
+                "standalone",
+                new()
+                {
+                    Provider = isOfTheStack ? null : new Provider("own", new() { KubeConfig = Text }),
+                    ResourceTransformations = { See },
+                }),
             ("kubeconfig", Text));
 
         Assert.All(Targets, target => Assert.Equal(Text, target.GetValueOrDefault("kubeconfig")));
@@ -61,44 +65,30 @@ public sealed class OwnProgramTests
 
     [Theory]
     [MemberData(nameof(Topologies))]
-    public async Task Declare_AProviderWithoutAccess_Refused(string topology)
-    {
-        Assert.StartsWith("RI2060", await RefusalAsync(
-            () => Declare(topology, null, new() { Provider = new Provider("other") })));
-        Assert.StartsWith("RI2060", await RefusalAsync(
-            () => Declare(topology, null, new() { Providers = { new Provider("other") } })));
-    }
-
-    [Theory]
-    [MemberData(nameof(Topologies))]
-    public async Task Declare_AProviderWithAccess_IgnoresTheSettingsOfTheStack(string topology)
+    public async Task Declare_AnExplicitProvider_IsFollowedInsteadOfTheStack(string topology)
     {
         await RunAsync(
-            () => Declare(topology, new() { Context = "other" }, new() { Provider = new Provider("other") }),
+            () => Declare(topology, new() { Provider = new Provider("other", new() { Context = "other" }) }),
             ("context", "lab"), ("kubeconfig", "/kube"), ("cluster", "lab"));
 
+        Assert.NotEmpty(Targets);
         Assert.All(Targets, target => Assert.Equal(
             ("other", false), ((string)target["context"], target.ContainsKey("kubeconfig"))));
     }
 
     [Theory]
-    [InlineData("context", "is \"lab\"")]
-    [InlineData("namespace", "isn't set")]
-    public async Task Declare_AccessThatTheDefaultProviderDoesntHave_Refused(string key, string output)
+    [MemberData(nameof(Topologies))]
+    public async Task Declare_AnInheritedProvider_IsFollowed(string topology)
     {
-        var refusal = await RefusalAsync(() => Declare("cluster", new() { Context = "other" }), (key, "lab"));
+        await RunAsync(() =>
+        {
+            var provider = new Provider("other", new() { KubeConfig = Output.CreateSecret(Text) });
+            var parent = new ComponentResource("shop:index:Shop", "shop", new() { Providers = { provider } });
+            Declare(topology, new() { Parent = parent });
+        });
 
-        Assert.StartsWith("RI2061 RedisCluster \"cache\": Kubernetes.Context: ", refusal);
-        Assert.Contains($"kubernetes:context {output}", refusal);
-    }
-
-    [Fact]
-    public async Task Declare_AnotherKubeconfigThanTheStacks_RefusedWithoutShowingIt()
-    {
-        var refusal = await RefusalAsync(() => Declare("cluster", new() { Kubeconfig = Text }), ("kubeconfig", "/k"));
-
-        Assert.StartsWith("RI2061", refusal);
-        Assert.DoesNotContain("apiVersion", refusal);
+        Assert.NotEmpty(Targets);
+        Assert.All(Targets, target => Assert.Equal(Text, target["kubeconfig"]));
     }
 
     [Theory]
@@ -108,14 +98,14 @@ public sealed class OwnProgramTests
         $"RI2015 RedisCluster \"cache\": The stack sets kubernetes:{key}.",
         await RefusalAsync(() => Declare("cluster"), (key, "other")));
 
-    /// <summary>A component can't see the providers of its parent, so the deployment finds out.</summary>
+    /// <summary>A provider may have settings that a component doesn't follow, so the deployment finds out.</summary>
     [Theory]
     [MemberData(nameof(Topologies))]
     public async Task Declare_AnInheritedProvider_ItsMarkIsLookedForBeforeAnythingElseIsCreated(string topology)
     {
         _mocks.Refused = "cache-first-check";
 
-        await Assert.ThrowsAnyAsync<Exception>(() => RunAsync(() => Declare(topology, null, new()
+        await Assert.ThrowsAnyAsync<Exception>(() => RunAsync(() => Declare(topology, new()
         {
             Parent = new ComponentResource("shop:index:Shop", "shop", new() { Provider = new Provider("other") }),
         })));
@@ -138,25 +128,17 @@ public sealed class OwnProgramTests
         Assert.Equal("cache-last-check", _mocks.Requests.Last().Name);
     }
 
-    private static void Declare(
-        string topology, RedisKubernetesArgs? access = null, ComponentResourceOptions? options = null)
+    private static void Declare(string topology, ComponentResourceOptions? options = null)
     {
-        access ??= new();
         _ = topology switch
         {
-            "cluster" => (Resource)new RedisCluster("cache", new() { Kubernetes = access }, options),
-            "sentinel" => new RedisSentinel("cache", new() { Kubernetes = access }, options),
-            "standalone" => new RedisStandalone("cache", new() { Kubernetes = access }, options),
-            "zookeeper" => new ZookeeperEnsemble("cache", new() { Kubernetes = access }, options),
+            "cluster" => (Resource)new RedisCluster("cache", new(), options),
+            "sentinel" => new RedisSentinel("cache", new(), options),
+            "standalone" => new RedisStandalone("cache", new(), options),
+            "zookeeper" => new ZookeeperEnsemble("cache", new(), options),
             _ => new TwemproxyPool(
                 "cache",
-                new()
-                {
-                    Kubernetes = access,
-                    Proxy = { Image = "proxy:1" },
-                    Pools =
-                    [new() { Shards = 2, ReplicasPerShard = 1 }]
-                },
+                new() { Proxy = { Image = "proxy:1" }, Pools = [new() { Shards = 2, ReplicasPerShard = 1 }] },
                 options),
         };
     }

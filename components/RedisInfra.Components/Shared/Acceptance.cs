@@ -33,7 +33,7 @@ internal static class Acceptance
                 remedy: "Remove the option, or set Backups.BeforeChanges to false.");
         }
 
-        var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
+        var access = StackCluster.AccessOf(component, options, rules);
         var name = StackCluster.NamespaceOf(args.Namespace, rules);
         var plain = rules.ToList();
         var all = rules.AllAsync();

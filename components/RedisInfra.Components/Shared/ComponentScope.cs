@@ -14,7 +14,7 @@ namespace RedisInfra.Components;
 /// The namespace. It is known only after all inputs are validated, so no object is created from refused inputs.
 /// </param>
 /// <param name="Access">Access to the Kubernetes cluster.</param>
-internal sealed record ComponentTarget(ComponentResource Parent, Output<string> Namespace, RedisKubernetesArgs Access);
+internal sealed record ComponentTarget(ComponentResource Parent, Output<string> Namespace, KubernetesAccess Access);
 
 /// <summary>
 /// What all builders of a component's children need. A component has one scope, which collects the children while the
@@ -56,7 +56,7 @@ internal abstract class ComponentScope(ComponentTarget target)
     public Output<string> Namespace => target.Namespace;
 
     /// <inheritdoc cref="ComponentTarget.Access"/>
-    public RedisKubernetesArgs Access => target.Access;
+    public KubernetesAccess Access => target.Access;
 
     /// <summary>The part of a Service's full DNS name after its own name: "prod.svc.cluster.local".</summary>
     public Output<string> NamespaceDomain => Output.Format($"{Namespace}.svc.{Args.ClusterDomain}");

@@ -1,6 +1,6 @@
+using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Errors;
-using KubernetesProvider = Pulumi.Kubernetes.Provider;
 
 namespace RedisInfra.Components;
 
@@ -23,13 +23,6 @@ internal static class StackCluster
     /// <summary>kubernetes:namespace; null if it isn't set.</summary>
     public static string? Namespace => Setting("namespace");
 
-    /// <summary>The cluster of the default Kubernetes provider.</summary>
-    public static RedisKubernetesArgs Access => new()
-    {
-        Context = Inputs.Optional(Context),
-        Kubeconfig = AsSecretIfContent(Inputs.Optional(Kubeconfig)),
-    };
-
     /// <summary>The declared namespace, or else the namespace of the stack.</summary>
     public static Input<string> NamespaceOf(Input<string>? declared, Violations rules)
     {
@@ -41,22 +34,16 @@ internal static class StackCluster
     }
 
     /// <summary>
-    /// The cluster of a component. Contradictions that the program can see are added to <paramref name="rules"/>. The
-    /// settings of an explicit provider and the providers of a parent can't be seen: they are checked during the
-    /// deployment.
+    /// The cluster of a component's Kubernetes provider. Settings of the stack that can't be followed are added to
+    /// <paramref name="rules"/>. For an explicit provider, the <see cref="ClusterIdentityCheck"/> refuses them.
     /// </summary>
-    public static RedisKubernetesArgs AccessOf(
-        RedisKubernetesArgs declared, ComponentResourceOptions? options, Violations rules)
+    public static KubernetesAccess AccessOf(Resource component, ComponentResourceOptions? options, Violations rules)
     {
-        var isExplicit = options?.Provider is KubernetesProvider
-            || options?.Providers.Any(provider => provider is KubernetesProvider) is true;
-        var isDeclared = declared is not { Context: null, Kubeconfig: null };
-        if (isDeclared && (isExplicit || options?.Parent is not null))
-            return new() { Context = declared.Context, Kubeconfig = AsSecretIfContent(declared.Kubeconfig) };
-        if (isExplicit)
+        if (ExplicitProvider.Of(component, options) is { } provider)
         {
-            rules.Add(ArgumentErrors.ProviderWithoutCluster, argument: null);
-            return declared;
+            // One secret setting makes all of them secret, but the command must be able to show a context.
+            var settings = Output.Unsecret(ExplicitProvider.SettingsOf(provider));
+            return new(SettingIn(settings, "context"), AsSecretIfContent(SettingIn(settings, "kubeconfig")));
         }
 
         foreach (var key in s_notFollowed.Where(key => Setting(key) is not null))
@@ -69,33 +56,12 @@ internal static class StackCluster
                 remedy: "Remove the setting, and select the cluster with kubernetes:context.");
         }
 
-        CompareContext(declared.Context, Context, rules);
-        CompareKubeconfig(declared.Kubeconfig, Kubeconfig, rules);
-        return Access;
+        return new(Inputs.Optional(Context), AsSecretIfContent(Inputs.Optional(Kubeconfig)));
     }
 
-    private static void CompareContext(Input<string>? declared, string? setting, Violations rules) =>
-        rules.Check(declared, context =>
-        {
-            if (context == (setting ?? ""))
-                return;
-            var ofStack = setting is null ? "isn't set" : $"is \"{setting}\"";
-            rules.Add(
-                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Context",
-                $"The context is \"{context}\", but kubernetes:context {ofStack}.");
-        });
-
-    /// <summary>A kubeconfig may contain credentials, so the message doesn't show it.</summary>
-    private static void CompareKubeconfig(Input<string>? declared, string? setting, Violations rules) =>
-        rules.Check(declared, kubeconfig =>
-        {
-            if (kubeconfig == (setting ?? ""))
-                return;
-            var ofStack = setting is null ? "isn't set" : "is different";
-            rules.Add(
-                ArgumentErrors.ClusterDiffersFromStack, "Kubernetes.Kubeconfig",
-                $"A kubeconfig is declared, but kubernetes:kubeconfig {ofStack}.");
-        });
+    /// <summary>The value is null if it isn't set, and Pulumi then leaves the input out.</summary>
+    private static Input<string> SettingIn(Output<ImmutableDictionary<string, object>> settings, string key) =>
+        settings.Apply(known => known.GetValueOrDefault(key) is string { Length: > 0 } value ? value : null!);
 
     /// <summary>
     /// The content of a kubeconfig contains credentials, so it is always marked as a secret. A program can't ask
@@ -115,3 +81,8 @@ internal static class StackCluster
     private static string? Setting(string key) =>
         new Config("kubernetes").Get(key) is { Length: > 0 } value ? value : null;
 }
+
+/// <summary>How the redisinfra provider reaches a Kubernetes cluster.</summary>
+/// <param name="Context">The context of the kubeconfig; null for the current context.</param>
+/// <param name="Kubeconfig">Its path or its content; null for KUBECONFIG or ~/.kube/config.</param>
+internal sealed record KubernetesAccess(Input<string>? Context, Input<string>? Kubeconfig);

@@ -39,7 +39,6 @@ internal static class ReplicatedShards
         args.Pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring));
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
-        args.Kubernetes = scope.Access;
         CopyComponentArgs(scope.Args, args);
         if (scope.Args.NetworkPolicy)
             args.Clients = ClientsOf(scope, ring);

@@ -55,21 +55,6 @@ public static class ArgumentErrors
         Remedy: "Add these clients to `Clients` or `MetricsClients`.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor ProviderWithoutCluster = new(
-        "RI2060",
-        Text: "The component has its own Kubernetes provider, but `Kubernetes` isn't set.",
-        Cause: "Passwords and commands could go to another Kubernetes cluster than the component's objects.",
-        Remedy: "Set `Kubernetes` to the kubeconfig and the context of that provider. See "
-            + "docs/how-to/csharp.md#the-kubernetes-cluster.");
-
-    public static readonly DiagnosticDescriptor ClusterDiffersFromStack = new(
-        "RI2061",
-        Text: "`Kubernetes` differs from the stack's settings.",
-        Cause: "The default Kubernetes provider follows the stack's settings, so the component would be split between "
-            + "two Kubernetes clusters.",
-        Remedy: "Remove `Kubernetes` and select the cluster in the stack's configuration, or pass a Kubernetes "
-            + "provider with the same settings.");
-
     public static readonly DiagnosticDescriptor OutdatedOrUntestedImage = new(
         "RI2070",
         Text: "The version in the tag of an image lacks patches, or is newer than all tested versions.",

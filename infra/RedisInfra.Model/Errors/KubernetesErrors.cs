@@ -61,8 +61,8 @@ public static class KubernetesErrors
         "RI4012",
         Text: "The redisinfra provider doesn't find an object that the Kubernetes provider has created.",
         Cause: "The two providers may use different clusters.",
-        Remedy: "Give the component the kubeconfig and the context of the Kubernetes provider: see "
-            + "docs/how-to/csharp.md#the-kubernetes-cluster. If they are the same already, the object was deleted: "
+        Remedy: "Pass the Kubernetes provider to the component itself, and select its cluster by a context: see "
+            + "docs/how-to/csharp.md#the-kubernetes-cluster. If you have done that, the object was deleted: "
             + "run `redisinfra up --refresh`, or `pulumi up --refresh`.");
 
     public static readonly DiagnosticDescriptor Protected = new(

@@ -3,7 +3,6 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Pulumi.Utilities;
 using RedisInfra.Components;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Stacks;
 using RedisInfra.Stacks.Reading;
@@ -13,9 +12,6 @@ namespace RedisInfra.Provider.Construction;
 /// <summary>Declares a component for a program in any language. Its inputs are the keys of a stack file.</summary>
 internal static class ComponentFactory
 {
-    /// <summary>The input that selects the Kubernetes cluster. A stack file selects it for all deployments.</summary>
-    public const string ClusterKey = "kubernetes";
-
     private const string Root = "args";
 
     /// <exception cref="DiagnosticException">The inputs have errors; contains all of them.</exception>
@@ -59,12 +55,9 @@ internal static class ComponentFactory
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
         var args = (RedisInfraArgs)component.Topology.Args();
         reader.Fill(args);
-        reader.Fill(args.Kubernetes, ClusterKey);
         StackFile.CheckIdleKeys(args, keys);
         keys.Finish();
         reader.Report(await component.Topology.Check(request.Name, args).AllAsync());
-        if (!keys.Has(ClusterKey) && await HasKubernetesProviderAsync(request.Options))
-            violations.Add(reader.InFile(ArgumentErrors.ProviderWithoutCluster.At(subject)));
 
         var errors = inputs.Review(subject, violations);
         return errors.Count == 0 ? args : throw new DiagnosticException(errors.ConvertAll(WithoutRoot));
@@ -73,11 +66,4 @@ internal static class ComponentFactory
     /// <summary>The reader needs a name for the group of all inputs, but users don't know that name.</summary>
     private static Diagnostic WithoutRoot(Diagnostic error) =>
         error with { Argument = error.Argument == Root ? null : error.Argument![$"{Root}.".Length..] };
-
-    /// <summary>
-    /// Looks at the URNs, because nothing else is known about a provider that another program has created.
-    /// </summary>
-    private static async Task<bool> HasKubernetesProviderAsync(ComponentResourceOptions options) =>
-        (await Task.WhenAll(options.Providers.Select(provider => OutputUtilities.GetValueAsync(provider.Urn))))
-        .Any(urn => urn.Contains("pulumi:providers:kubernetes::", StringComparison.Ordinal));
 }

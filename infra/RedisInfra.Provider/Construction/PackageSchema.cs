@@ -83,7 +83,6 @@ internal sealed class PackageSchema
         var args = component.Topology.Args().GetType();
         _inputs = new Group();
         Add(args, _inputs);
-        _inputs.Properties[ComponentFactory.ClusterKey] = InputOf(args.GetProperty(nameof(RedisInfraArgs.Kubernetes))!);
 
         var outputs = new Group();
         foreach (var (name, property) in component.Outputs)

@@ -49,9 +49,6 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// </summary>
     public Func<string, Type, Func<object?>, object?> ReadInput { get; init; } = (_, _, read) => read();
 
-    /// <summary>Fills arguments that have no key in a stack file.</summary>
-    public void Fill(ResourceArgs args, string key) => Fill(args, deployment.Group(key), $"{key}.");
-
     public void Fill(ResourceArgs args)
     {
         Fill(args, deployment, "");

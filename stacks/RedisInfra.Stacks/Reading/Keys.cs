@@ -99,16 +99,12 @@ internal static class Keys
         return words;
     }
 
-    /// <summary>
-    /// Whether an argument has a key. Two don't: the Kubernetes cluster is set for all deployments, and the name of a
-    /// pool is the pool's key.
-    /// </summary>
+    /// <summary>Whether an argument has a key. The name of a pool doesn't, because it is the pool's key.</summary>
     private static bool HasKey(Type type, PropertyInfo property)
     {
-        var isCluster = property.PropertyType == typeof(RedisKubernetesArgs);
         var isPoolName =
             type == typeof(TwemproxyServerPoolArgs) && property.Name == nameof(TwemproxyServerPoolArgs.Name);
-        return property.SetMethod is { IsPublic: true } && !isCluster && !isPoolName;
+        return property.SetMethod is { IsPublic: true } && !isPoolName;
     }
 
     public static string InCamelCase(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);

@@ -10,5 +10,5 @@ const first = new pulumi.ComponentResource("test:index:First", "first");
 
 new pulumi.ComponentResource(
     "redisinfra:index:RedisStandalone", "cache",
-    { kubernetes: { context }, resources: { cpu: "20m", memory: "128Mi" }, storage: { claims: { size: "100Mi" } } },
+    { resources: { cpu: "20m", memory: "128Mi" }, storage: { claims: { size: "100Mi" } } },
     { providers: [provider], dependsOn: [before], parent: first, protect: true }, true);

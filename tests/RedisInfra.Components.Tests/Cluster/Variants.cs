@@ -111,6 +111,5 @@ internal static class Variants
             },
         },
         ClusterDomain = "example.internal",
-        Kubernetes = new RedisKubernetesArgs { Context = "lab", Kubeconfig = "/etc/kubeconfig" },
     };
 }

@@ -104,9 +104,6 @@ internal static class ArgsChanges
         ["Monitoring"] = args => args.Monitoring = new RedisMonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),
         ["Server.Restore"] = args => args.Server.Restore = Backups.RestoreTests.Usual(),
-        ["Kubernetes.Context"] = args => (args.Monitoring, args.Kubernetes.Context) = (new RedisMonitoringArgs(), "lab"),
-        ["Kubernetes.Kubeconfig"] = args =>
-            (args.Monitoring, args.Kubernetes.Kubeconfig) = (new RedisMonitoringArgs(), "/etc/kubeconfig"),
     };
 
     /// <summary>A change of each argument that all components have, by its path.</summary>

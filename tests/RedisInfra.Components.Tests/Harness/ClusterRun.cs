@@ -10,12 +10,7 @@ internal sealed record ClusterRun(RecordingMocks Mocks, ImmutableArray<Resource>
     public RedisCluster Cluster => Resources.OfType<RedisCluster>().Single();
 
     public static Task<ClusterRun> OfAsync(RedisClusterArgs args, string name = "cache", bool preview = false) =>
-        OfAsync(() => _ = new RedisCluster(name, args, OptionsFor(args)), preview);
-
-    /// <summary>The argument Kubernetes needs a Kubernetes provider.</summary>
-    public static ComponentResourceOptions? OptionsFor(RedisInfraArgs args) =>
-        args.Kubernetes is { Context: null, Kubeconfig: null } ? null
-            : new() { Provider = new Pulumi.Kubernetes.Provider("own") };
+        OfAsync(() => _ = new RedisCluster(name, args), preview);
 
     public static async Task<ClusterRun> OfAsync(Action program, bool preview = false)
     {

@@ -57,10 +57,10 @@ internal sealed record ArgumentChange(string Path, Func<RedisInfraArgs> Create, 
 
     public static Task<ClusterRun> RunAsync(RedisInfraArgs args) => ClusterRun.OfAsync(() => _ = args switch
     {
-        RedisClusterArgs cluster => new RedisCluster("cache", cluster, ClusterRun.OptionsFor(args)),
-        RedisSentinelArgs set => new RedisSentinel("cache", set, ClusterRun.OptionsFor(args)),
-        RedisStandaloneArgs server => new RedisStandalone("cache", server, ClusterRun.OptionsFor(args)),
-        TwemproxyPoolArgs pool => new TwemproxyPool("cache", pool, ClusterRun.OptionsFor(args)),
-        _ => (object)new ZookeeperEnsemble("cache", (ZookeeperEnsembleArgs)args, ClusterRun.OptionsFor(args)),
+        RedisClusterArgs cluster => new RedisCluster("cache", cluster),
+        RedisSentinelArgs set => new RedisSentinel("cache", set),
+        RedisStandaloneArgs server => new RedisStandalone("cache", server),
+        TwemproxyPoolArgs pool => new TwemproxyPool("cache", pool),
+        _ => (object)new ZookeeperEnsemble("cache", (ZookeeperEnsembleArgs)args),
     });
 }

@@ -66,5 +66,5 @@ public sealed class ArgsTests
     }
 
     private static Task<ClusterRun> RunAsync(RedisSentinelArgs args) =>
-        ClusterRun.OfAsync(() => _ = new RedisSentinel("cache", args, ClusterRun.OptionsFor(args)));
+        ClusterRun.OfAsync(() => _ = new RedisSentinel("cache", args));
 }

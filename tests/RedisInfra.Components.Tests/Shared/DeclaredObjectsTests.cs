@@ -56,8 +56,8 @@ public sealed class DeclaredObjectsTests
     {
         Cluster("cache");
         Standalone("cache", "other");
-        var elsewhere = new RedisSentinelArgs { Kubernetes = { Context = "another" } };
-        _ = new RedisSentinel("cache", elsewhere, ClusterRun.OptionsFor(elsewhere));
+        var elsewhere = new Pulumi.Kubernetes.Provider("elsewhere", new() { Context = "another" });
+        _ = new RedisSentinel("cache", new(), new() { Provider = elsewhere });
     });
 
     private static readonly RedisStorage.Nfs s_nfs = new() { Server = "nfs", Path = "/export" };

@@ -9,7 +9,7 @@ internal static class ServerRun
     public const string Name = "cache";
 
     public static Task<ClusterRun> OfAsync(RedisStandaloneArgs args, bool preview = false) =>
-        ClusterRun.OfAsync(() => _ = new RedisStandalone(Name, args, ClusterRun.OptionsFor(args)), preview);
+        ClusterRun.OfAsync(() => _ = new RedisStandalone(Name, args), preview);
 
     public static RedisStandalone ServerOf(ClusterRun run) => run.Resources.OfType<RedisStandalone>().Single();
 

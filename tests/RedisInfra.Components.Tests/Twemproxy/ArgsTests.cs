@@ -58,8 +58,6 @@ public sealed class ArgsTests
             (new RedisMonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
-        ["Kubernetes.Context"] = args => args.Kubernetes.Context = "lab",
-        ["Kubernetes.Kubeconfig"] = args => args.Kubernetes.Kubeconfig = "/etc/kubeconfig",
         ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",

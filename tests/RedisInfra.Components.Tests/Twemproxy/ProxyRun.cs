@@ -9,7 +9,7 @@ internal static class ProxyRun
     public const string Name = "cache";
 
     public static Task<ClusterRun> OfAsync(TwemproxyPoolArgs args, bool preview = false) =>
-        ClusterRun.OfAsync(() => _ = new TwemproxyPool(Name, args, ClusterRun.OptionsFor(args)), preview);
+        ClusterRun.OfAsync(() => _ = new TwemproxyPool(Name, args), preview);
 
     public static TwemproxyPool PoolOf(ClusterRun run) => run.Resources.OfType<TwemproxyPool>().Single();
 

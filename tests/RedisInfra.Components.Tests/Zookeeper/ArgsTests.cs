@@ -40,8 +40,6 @@ public sealed class ArgsTests
         ["ServerNodePorts"] = args =>
             (args.ServerServices, args.ServerNodePorts) = (RedisServiceType.NodePort, [30001, 30002, 30003]),
         ["ClusterDomain"] = args => args.ClusterDomain = "k8s.example",
-        ["Kubernetes.Context"] = args => args.Kubernetes.Context = "another",
-        ["Kubernetes.Kubeconfig"] = args => args.Kubernetes.Kubeconfig = "/another",
     };
 
     public static TheoryData<string> Names => [.. Changes.Keys];

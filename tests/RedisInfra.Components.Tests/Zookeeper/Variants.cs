@@ -21,7 +21,7 @@ internal static class Variants
     public static ZookeeperEnsembleArgs Args(string variant) => s_all[variant]();
 
     public static Task<ClusterRun> RunAsync(ZookeeperEnsembleArgs args, bool preview = false) =>
-        ClusterRun.OfAsync(() => _ = new ZookeeperEnsemble("zk", args, ClusterRun.OptionsFor(args)), preview);
+        ClusterRun.OfAsync(() => _ = new ZookeeperEnsemble("zk", args), preview);
 
     /// <summary>The seventh scenario: on NFS, with a node port for each server.</summary>
     public static ZookeeperEnsembleArgs Scenario() => new()

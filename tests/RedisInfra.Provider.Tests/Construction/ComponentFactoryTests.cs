@@ -83,17 +83,6 @@ public sealed class ComponentFactoryTests : IMocks
     }
 
     [Fact]
-    public async Task Construct_AKubernetesProviderWithoutItsCluster_IsRefused()
-    {
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ConstructAsync(
-            "RedisStandalone", Inputs($"{{{Storage}}}"),
-            () => new() { Providers = { new ProviderResource("kubernetes", "other", ResourceArgs.Empty, null) } }));
-
-        Assert.StartsWith("RI2060 RedisStandalone \"a\": ", refused.Message);
-        Assert.Contains("`kubernetes`", refused.Message);
-    }
-
-    [Fact]
     public async Task Construct_InputIsRefusedLater_FailsInsteadOfWaitingForItsOutputs()
     {
         var inputs = Inputs($$"""{ "password": "short", {{Storage}} }""");

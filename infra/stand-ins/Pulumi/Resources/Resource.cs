@@ -64,6 +64,10 @@ public class Resource
 
     public string GetResourceName() => _name;
 
+    /// <summary>The provider that a child of this type gets. The official SDK has the same internal method.</summary>
+    internal ProviderResource? GetProvider(string moduleMember) =>
+        _providers.GetValueOrDefault(moduleMember.Split(':')[0]);
+
     private (ResourceArgs, ResourceOptions) Transform(ResourceArgs args, ResourceOptions options)
     {
         foreach (var transformation in _transformations)

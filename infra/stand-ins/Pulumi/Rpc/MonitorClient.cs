@@ -38,6 +38,13 @@ internal sealed class MonitorClient(string address, IEngine engine) : IMonitor
         return new(reply.Urn, id, reply.Outputs.ToBag());
     }
 
+    public async Task<ImmutableDictionary<string, PropertyValue>> GetResourceAsync(string urn)
+    {
+        var arguments = new Struct { Fields = { ["urn"] = Value.ForString(urn) } };
+        var call = new FunctionCall { Token = IMonitor.GetResource, Arguments = arguments };
+        return (await CallAsync<FunctionReply>("Invoke", call).ConfigureAwait(false)).Result.ToBag();
+    }
+
     public Task RegisterResourceOutputsAsync(string urn, ImmutableDictionary<string, PropertyValue> outputs) =>
         CallAsync<Empty>("RegisterResourceOutputs", new ResourceOutputs { Urn = urn, Outputs = outputs.ToWire() });
 

@@ -1,3 +1,6 @@
+using Pulumi.Hosting;
+using Pulumi.Serialization;
+
 namespace Pulumi;
 
 /// <summary>The facts about the current run that a program may read.</summary>
@@ -14,4 +17,21 @@ public sealed class DeploymentInstance
     public bool IsDryRun => Internal.Context.IsDryRun;
 
     internal Deployment Internal { get; }
+
+    /// <summary>Calls a function. The stand-in only knows the engine's function that reads a resource.</summary>
+    public Output<T> Invoke<T>(string token, InvokeArgs args, InvokeOptions? options = null)
+    {
+        if (token != IMonitor.GetResource || options is not null)
+            throw new NotSupportedException($"The stand-in SDK can't call {token}.");
+        var urn = (string)args.GetInputs().Single(input => input.Name == "urn").Value!;
+        return new(ReadAsync());
+
+        async Task<OutputData> ReadAsync()
+        {
+            var result = await Internal.Context.Monitor.GetResourceAsync(urn).ConfigureAwait(false);
+            var (value, isKnown, isSecret) = OutputReader.Read(
+                new(result), typeof(T), token, message => throw new FormatException(message));
+            return new([], value, isKnown, isSecret);
+        }
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Pulumi.Experimental;
 using Pulumi.Hosting;
@@ -9,6 +10,7 @@ namespace Pulumi.Testing;
 internal sealed class MockMonitor(IMocks mocks) : IMonitor
 {
     private readonly List<string> _errors = [];
+    private readonly ConcurrentDictionary<string, PropertyValue> _states = new();
 
     public ImmutableArray<string> Errors
     {
@@ -26,8 +28,12 @@ internal sealed class MockMonitor(IMocks mocks) : IMonitor
             return new(Urn(request), "", ImmutableDictionary<string, PropertyValue>.Empty);
 
         var (id, state) = await NewAsync(request, request.ImportId).ConfigureAwait(false);
+        _states[Urn(request)] = new(state);
         return new(Urn(request), id ?? request.ImportId, state);
     }
+
+    public Task<ImmutableDictionary<string, PropertyValue>> GetResourceAsync(string urn) =>
+        Task.FromResult(ImmutableDictionary<string, PropertyValue>.Empty.Add("state", _states[urn]));
 
     public async Task<RegisterResponse> ReadResourceAsync(
         RegisterRequest request, string id)
