@@ -62,7 +62,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new AliasesResource(environment, log),
             new StrategyResource(
                 new ClusterDrainStrategy(environment, log), new SentinelDrainStrategy(environment, log),
-                new RingDrainStrategy(environment, log), new ZookeeperDrainStrategy(environment, log)),
+                new RingDrainStrategy(environment, log), new ZookeeperDrainStrategy(environment, log),
+                new ProxyRingStrategy(log)),
             new StrategyResource(
                 new ClusterTopologyStrategy(environment, log), new SentinelTopologyStrategy(environment, log),
                 new RingTopologyStrategy(environment, log), new ZookeeperTopologyStrategy(environment, log)),

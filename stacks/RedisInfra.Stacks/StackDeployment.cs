@@ -12,10 +12,6 @@ internal sealed record StackDeployment(string Name, Topology Topology, RedisInfr
     /// <summary>The option Protect of the component.</summary>
     public bool? Protect { get; init; }
 
-    /// <summary>Returns an argument that all components have.</summary>
-    public static object? Get(ResourceArgs args, string argument) =>
-        args.GetType().GetProperty(argument)!.GetValue(args);
-
     /// <summary>Declares the component; returns its endpoints.</summary>
     public IEnumerable<StackEndpoint> Declare() =>
         Topology.Declare(Name, Args, new ComponentResourceOptions { Protect = Protect });

@@ -117,7 +117,7 @@ internal sealed class StackFile
         }
 
         var monitoring = reader.Group("monitoring");
-        if (StackDeployment.Get(args, "Monitoring") is RedisMonitoringArgs { Dashboard: false })
+        if (args.GetType().GetProperty("Monitoring")?.GetValue(args) is RedisMonitoringArgs { Dashboard: false })
         {
             Refuse(monitoring, "dashboardNamespace", "The dashboard is turned off.");
             Refuse(monitoring, "dashboardLabels", "The dashboard is turned off.");

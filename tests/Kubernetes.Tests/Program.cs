@@ -1,5 +1,6 @@
 using Kubernetes.Tests.Changes;
 using Kubernetes.Tests.Security;
+using Kubernetes.Tests.Twemproxy;
 using Kubernetes.Tests.Walk;
 
 // Besides its tests, this assembly has programs: the runner starts the walk, and Pulumi starts the others.
@@ -7,4 +8,6 @@ if (args is ["walk", var seed, var minutes, var topology, var favorite])
     return await new RandomWalk(TimeSpan.FromMinutes(int.Parse(minutes)), favorite).RunAsync(int.Parse(seed), topology);
 if (Environment.GetEnvironmentVariable(SecretProgramTests.Variable) is { } password)
     return await SecretProgramTests.RunProgramAsync(password);
+if (Environment.GetEnvironmentVariable(ForeignServersTests.Variable) is { } words)
+    return await ForeignServersTests.RunProgramAsync(words.Split(' '));
 return await TransformedProgram.RunAsync();

@@ -21,7 +21,7 @@ public sealed partial class ReadmeTests
 
     [Fact]
     public void PublicTypes_AreFewEnoughToReadAtOnce() =>
-        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 63);
+        Assert.InRange(typeof(RedisCluster).Assembly.GetExportedTypes().Length, 1, 71);
 
     /// <summary>The README's example, line by line, is the method below: it compiles and runs.</summary>
     [Fact]

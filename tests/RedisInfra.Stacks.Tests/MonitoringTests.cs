@@ -53,5 +53,5 @@ public sealed class MonitoringTests
     }
 
     private static async Task<RedisMonitoringArgs?> Args(string redis, string? images = null) =>
-        (RedisMonitoringArgs?)StackDeployment.Get(Assert.Single(await Stack.ReadAsync(redis, images)).Args, "Monitoring");
+        ((dynamic)Assert.Single(await Stack.ReadAsync(redis, images)).Args).Monitoring;
 }

@@ -33,13 +33,15 @@ public sealed class StackFileTests
         Assert.Equal(
             ("fast", RedisRetentionPolicy.Delete),
             (await Inputs.KnownAsync(claims.StorageClass), claims.RetentionPolicy));
-        Assert.Equal((RedisAofSync.Always, false), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
+        Assert.Equal(
+            (RedisAofSync.Always, false), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(("1Gi", 60, RedisMaxMemoryPolicy.AllKeysLru),
             (await Inputs.KnownAsync(args.Server.Resources.Memory), args.Server.MaxMemoryPercent,
                 args.Server.MaxMemoryPolicy));
         Assert.Equal(
             ("250m", "2"),
-            (await Inputs.KnownAsync(args.Server.Resources.Cpu), await Inputs.KnownAsync(args.Server.Resources.CpuLimit)));
+            (await Inputs.KnownAsync(args.Server.Resources.Cpu),
+                await Inputs.KnownAsync(args.Server.Resources.CpuLimit)));
         Assert.Equal("a-password-of-some-length", await Inputs.KnownAsync(args.Password));
         Assert.Equal(
             (RedisServiceType.NodePort, 30379),

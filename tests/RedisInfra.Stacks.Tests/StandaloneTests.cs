@@ -11,7 +11,8 @@ public sealed class StandaloneTests
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
         Assert.IsType<RedisStorage.Claims>(args.Server.Storage);
-        Assert.Equal((RedisAofSync.BySystem, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
+        Assert.Equal(
+            (RedisAofSync.BySystem, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(
             [
                 new RedisSnapshotRule(TimeSpan.FromMinutes(15), 1),
@@ -22,7 +23,8 @@ public sealed class StandaloneTests
         Assert.NotNull(args.Service.ClientAffinity);
         Assert.Equal(RedisIpFamilyPolicy.PreferDualStack, args.Service.IpFamilyPolicy);
         Assert.Equal(
-            [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")], args.Server.Modules);
+            [new RedisModule("/modules/search.so", "TIMEOUT 100"), new RedisModule("/modules/json.so")],
+            args.Server.Modules);
         Assert.NotNull(args.Password);
         Assert.NotNull(args.Server.MaxMemoryPercent);
         Assert.Equal("dedicated", await Inputs.KnownAsync(Assert.Single(args.Pod.Tolerations).Key));
@@ -59,7 +61,8 @@ public sealed class StandaloneTests
 
         Assert.Equal(RedisStandaloneWorkload.Deployment, args.Workload);
         Assert.IsType<RedisStorage.Nfs>(args.Server.Storage);
-        Assert.Equal((RedisAofSync.EverySecond, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
+        Assert.Equal(
+            (RedisAofSync.EverySecond, true), (args.Server.Persistence.AppendOnly, args.Server.Persistence.Snapshots));
         Assert.Equal(RedisServiceType.NodePort, args.Service.Type);
     }
 

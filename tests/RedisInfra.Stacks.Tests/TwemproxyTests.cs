@@ -24,7 +24,8 @@ public sealed class TwemproxyTests
         Assert.True(carts.Preconnect);
         Assert.Equal(TwemproxyRingChange.Remap, carts.OnRingChange);
         Assert.IsType<RedisStorage.Nfs>(carts.Server.Storage);
-        Assert.Equal((RedisAofSync.Always, false), (carts.Server.Persistence.AppendOnly, carts.Server.Persistence.Snapshots));
+        Assert.Equal(
+            (RedisAofSync.Always, false), (carts.Server.Persistence.AppendOnly, carts.Server.Persistence.Snapshots));
         Assert.Equal((22122, null, null), (pages.Port, pages.HashTag, pages.Timeout));
         Assert.Equal((5, TimeSpan.FromSeconds(10)), (pages.EjectAfterFailures, pages.EjectFor));
     }

@@ -181,7 +181,7 @@ internal sealed class BackupPod
     {
         var export = new RedisStorage.Nfs { Server = nfs.Server, Path = nfs.Path };
         var pvc = NfsExport.Location(export).Apply(location => $"{Name}-{Naming.Digest(location, DigestLength)}");
-        NfsExport.Create(_scope, export, NfsPair.Shared($"{prefix}-export-", pvc, Labels));
+        _ = new NfsVolume(_scope, $"{prefix}-export", export, new NfsPair(pvc, pvc, Labels));
         return pvc;
     }
 

@@ -76,5 +76,6 @@ internal sealed record BackupSource(
     }
 
     private IEnumerable<string> ModuleArguments() =>
-        Server.Args.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());
+        Server.Args.Modules.SelectMany(
+            module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());
 }

@@ -19,7 +19,8 @@ internal static class RestoreSettings
         RedisScope scope, BackupSource source, BackupPod pod, Input<string> folder) =>
         Output.Tuple(pod.SettingsOf(source, folder), RequestOf(scope, source)).Apply(pair => pair.Item1 with
         {
-            Restore = pair.Item2 with { HasSaveRules = source.Server.Args.Persistence.Snapshots, Ring = source.RingLines },
+            Restore =
+                pair.Item2 with { HasSaveRules = source.Server.Args.Persistence.Snapshots, Ring = source.RingLines },
         });
 
     /// <summary>The request of a restore into these servers, without a backup or files.</summary>

@@ -1,10 +1,8 @@
-using System.Text.Json;
 using Pulumi;
 using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 
@@ -45,13 +43,7 @@ internal static class ClusterActions
     private static Output<ClusterSpec> PlacedSpec(ClusterScope scope, Drain drain)
     {
         var declared = DeclaredSpec(scope);
-        if (!declared.KeepsShards)
-            return Output.Create(declared);
-
-        // In unit tests of a program, the drain has no outputs.
-        return drain.CheckedSpec.Apply(json => json.ValueKind == JsonValueKind.Object
-            ? SpecJson.Read<ClusterSpec>(JsonSerializer.SerializeToNode(json))
-            : declared);
+        return declared.KeepsShards ? drain.SpecOr<ClusterSpec>(declared) : Output.Create(declared);
     }
 
     private static ClusterSpec DeclaredSpec(ClusterScope scope)

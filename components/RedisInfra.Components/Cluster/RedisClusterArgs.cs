@@ -1,5 +1,3 @@
-using Pulumi;
-
 namespace RedisInfra.Components;
 
 /// <summary>The arguments of a <see cref="RedisCluster"/>.</summary>

@@ -36,7 +36,8 @@ internal static class RedisClusterValidation
         if (args is { Server.Storage: RedisStorage.Ephemeral, ReplicasPerShard: 0, Server.Persistence.IsNone: false })
         {
             violations.Add(
-                ArgumentErrors.DataOnlyInPods, "Server.Storage", "The storage is ephemeral, and the shards have no replicas.",
+                ArgumentErrors.DataOnlyInPods, "Server.Storage",
+                "The storage is ephemeral, and the shards have no replicas.",
                 "The keys of a shard are lost with its only pod.", "Set `ReplicasPerShard` to 1 or more, or use PVCs.");
         }
 

@@ -80,7 +80,9 @@ internal sealed class PreflightBuilder
     /// <summary>Adds pods that stand in for each other, so that their placement is judged.</summary>
     public void AddGroup(DeclaredGroup group) => _groups.Add(group);
 
-    /// <summary>Adds the node port of the Service <paramref name="name"/>, and the class of its load balancer.</summary>
+    /// <summary>
+    /// Adds the node port of the Service <paramref name="name"/>, and the class of its load balancer.
+    /// </summary>
     public void AddService(string argument, RedisServiceArgs service, string name)
     {
         if (service.NodePort is { } port)
@@ -237,6 +239,7 @@ internal sealed class PreflightBuilder
     private static Input<string> Format(RedisStorage storage) => storage switch
     {
         RedisStorage.Claims => "claims",
+        RedisStorage.Nfs { PvcName: { } pvc } nfs => Output.Format($"NFS {NfsExport.Location(nfs)} in PVC {pvc}"),
         RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
         RedisStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
         _ => "ephemeral",

@@ -64,7 +64,7 @@ internal sealed record PodCredentials(
     public const int ReadableByGroup = 288;
 
     /// <summary>The key of the file with the server's settings that change without a restart.</summary>
-    public string SettingsKey { get; init; } = LiveSettings.File;
+    private string SettingsKey { get; init; } = LiveSettings.File;
 
     /// <summary>Declares the Secret, and the seed of the system users' passwords.</summary>
     public static PodCredentials Declare(RedisScope scope, CredentialsContent content)
@@ -119,6 +119,9 @@ internal sealed record PodCredentials(
         args.Files.Add(prefix + ServerTls.Key, tls?.OwnCertificate?.PrivateKey ?? Output.Create(""));
         args.Files.Add(prefix + ServerTls.CaFile, tls?.OwnCertificate?.CaCertificate ?? Output.Create(""));
     }
+
+    /// <summary>The credentials with the settings of these servers.</summary>
+    public PodCredentials For(IRedisServer server) => this with { SettingsKey = LiveSettings.KeyOf(server) };
 
     public Output<string> PasswordOf(SystemUser user) => Seed.PasswordOf(user);
 

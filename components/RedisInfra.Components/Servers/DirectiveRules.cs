@@ -72,8 +72,8 @@ internal static class DirectiveRules
         violations.Add(
             ArgumentErrors.UnsupportedSetting, directive.Argument,
             $"The directive \"{directive.Key}\" isn't among those that are tested to keep all keys.",
-            remedy: $"{suggestion}To use \"{directive.Key}\" at your own risk, move it to `Server.UnsupportedConfig`: see "
-                + "docs/reference/directives.md.");
+            remedy: $"{suggestion}To use \"{directive.Key}\" at your own risk, move it to `Server.UnsupportedConfig`: "
+                + "see docs/reference/directives.md.");
     }
 
     private static void CheckRepeats(IReadOnlyList<DeclaredDirective> all, Violations violations)

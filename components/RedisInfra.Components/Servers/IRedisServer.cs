@@ -18,5 +18,8 @@ internal interface IRedisServer
     string? PoolName => null;
 
     /// <summary>The text before the names of the <see cref="Args"/> in messages.</summary>
-    string Prefix => PoolName is { } pool ? $"{RingValidation.Prefix(pool)}Server." : "Server.";
+    string Prefix => PoolName is { } pool ? $"{PoolPrefix(pool)}Server." : "Server.";
+
+    /// <summary>The text before the names of a pool's arguments in messages.</summary>
+    static string PoolPrefix(string pool) => $"Pools[\"{pool}\"].";
 }

@@ -14,8 +14,7 @@ namespace RedisInfra.Components;
 /// </remarks>
 public abstract class RedisComponent : ComponentResource
 {
-    private protected RedisComponent(
-        string type, string name, RedisTopologyArgs args, ComponentResourceOptions? options)
+    private protected RedisComponent(string type, string name, ResourceArgs args, ComponentResourceOptions? options)
         : base(type, name, args, TransformGuard.AddTo(options))
     {
     }

@@ -41,9 +41,10 @@ public sealed class RedisPersistence
     public static RedisPersistence Rdb(params RedisSnapshotRule[] rules) => Both(RedisAofSync.Off, rules);
 
     /// <summary>
-    /// Only an append-only file. A crash loses no acknowledged write with <see cref="RedisAofSync.Always"/>, and the writes
-    /// of one or two seconds with <see cref="RedisAofSync.EverySecond"/>. With <see cref="RedisAofSync.BySystem"/>, a crash of
-    /// Redis loses nothing, and a crash of the machine the writes of about 30 s.
+    /// Only an append-only file. A crash loses no acknowledged write with <see cref="RedisAofSync.Always"/>, and the
+    /// writes of one or two seconds with <see cref="RedisAofSync.EverySecond"/>. With
+    /// <see cref="RedisAofSync.BySystem"/>, a crash of Redis loses nothing, and a crash of the machine the writes of
+    /// about 30 s.
     /// </summary>
     /// <param name="sync">When the file is written to disk.</param>
     public static RedisPersistence Aof(RedisAofSync sync = RedisAofSync.EverySecond) =>
@@ -55,7 +56,8 @@ public sealed class RedisPersistence
     /// </summary>
     /// <param name="sync">When the append-only file is written to disk.</param>
     /// <param name="rules">The rules for snapshots; the defaults of Redis unless given.</param>
-    public static RedisPersistence Both(RedisAofSync sync = RedisAofSync.EverySecond, params RedisSnapshotRule[] rules) =>
+    public static RedisPersistence Both(
+        RedisAofSync sync = RedisAofSync.EverySecond, params RedisSnapshotRule[] rules) =>
         new() { AppendOnly = sync, Snapshots = true, SnapshotRules = [.. rules] };
 
     /// <summary>Whether nothing is persisted.</summary>

@@ -36,7 +36,8 @@ internal abstract class RedisScope(ComponentTarget target) : ComponentScope(targ
                 yield return SystemUser.Exporter;
             if (HasBackups)
                 yield return SystemUser.Backup;
-            yield return SystemUser.Restore;
+            if (Args is RedisTopologyArgs)
+                yield return SystemUser.Restore;
         }
     }
 

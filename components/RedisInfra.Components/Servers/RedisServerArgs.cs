@@ -1,5 +1,4 @@
 using Pulumi;
-using RedisInfra.Contract.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -101,6 +100,5 @@ public sealed class RedisServerArgs : ResourceArgs
     internal bool LosesDataWhenDeleted => Persistence.IsNone
         || Storage is RedisStorage.Ephemeral or RedisStorage.Claims { RetentionPolicy: RedisRetentionPolicy.Delete };
 
-    /// <summary>The consent to losses, as the provider reads it; null if there is none.</summary>
-    internal string? AllowedLosses => Inputs.Joined(Cache ? [.. AllowDataLoss, Consent.Always] : AllowDataLoss);
+    internal string? AllowedLosses => Inputs.AllowedLosses(AllowDataLoss, Cache);
 }

@@ -15,10 +15,10 @@ internal static class SecurityWarnings
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
-    public static Violations Check(RedisServerTopologyArgs args, Violations violations, bool checksImage = true)
+    public static Violations Check(RedisComponentArgs args, Violations violations, bool checksImage = true)
     {
-        OfConfig(args, violations);
-        OfIssuer(args.Tls, violations);
+        OfConfig(args.Servers[0], violations);
+        OfIssuer((args as RedisTopologyArgs)?.Tls, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
         passwords.WarnOfUsers(nameof(args.Users), args.Users);

@@ -91,7 +91,8 @@ internal static class ServerConfig
         RedisScope scope, IRedisServer server, Action<RedisConf>? addReplication = null)
     {
         var text = ValuesOf(scope.Namespace, server)
-            .Apply(values => Render(server.Args.Storage, server.Args.Persistence, values.WithDefaultShare, addReplication));
+            .Apply(values => Render(
+                server.Args.Storage, server.Args.Persistence, values.WithDefaultShare, addReplication));
         var workload = server.PoolName is { } pool ? scope.ObjectName(pool) : scope.Name;
         var selector = Labels.Selector(scope.Name, pool: server.PoolName);
         return VersionedConfig.Create(scope, workload, selector, "redis.conf", text, Scripts);

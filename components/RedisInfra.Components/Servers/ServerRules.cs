@@ -61,7 +61,7 @@ internal static class ServerRules
         }
 
         DirectiveRules.Check(server, topology, violations);
-        StorageRules.Check(prefix, server.Args.Storage, violations);
+        StorageRules.Check($"{prefix}Storage.", server.Args.Storage, violations);
     }
 
     private static void DefaultUser(RedisServerTopologyArgs args, Violations violations)
@@ -116,7 +116,8 @@ internal static class ServerRules
 
         violations.Check<ServerConfigValues>(
             ServerConfig.ValuesOf(server),
-            config => violations.Check(VolumeBuilder.SizeOf(server.Args.Storage), size => Compare(config.Budget, size)));
+            config =>
+                violations.Check(VolumeBuilder.SizeOf(server.Args.Storage), size => Compare(config.Budget, size)));
 
         void Compare(MemoryBudget budget, string declared)
         {

@@ -7,10 +7,7 @@ namespace RedisInfra.Components;
 /// <summary>Refuses arguments of components, and warns about them.</summary>
 internal static class Acceptance
 {
-    /// <summary>
-    /// Throws if a rule is broken. Rules on plain values throw at once. Rules on inputs throw before any object is
-    /// created, because the namespace of the result only becomes known when all inputs are accepted.
-    /// </summary>
+    /// <summary>Does the same as <see cref="AcceptArguments"/>, and also checks the options of a deployment.</summary>
     public static ComponentTarget Accept(
         this ComponentResource component, Violations rules, RedisInfraArgs args, ComponentResourceOptions? options)
     {
@@ -33,6 +30,16 @@ internal static class Acceptance
                 remedy: "Remove the option, or set Backups.BeforeChanges to false.");
         }
 
+        return component.AcceptArguments(rules, args, options);
+    }
+
+    /// <summary>
+    /// Throws if a rule is broken. Rules on plain values throw at once. Rules on inputs throw before any object is
+    /// created, because the namespace of the result only becomes known when all inputs are accepted.
+    /// </summary>
+    public static ComponentTarget AcceptArguments(
+        this ComponentResource component, Violations rules, RedisInfraArgs args, ComponentResourceOptions? options)
+    {
         var access = StackCluster.AccessOf(component, options, rules);
         var name = StackCluster.NamespaceOf(args.Namespace, rules);
         var plain = rules.ToList();

@@ -41,6 +41,11 @@ internal abstract class ComponentScope(ComponentTarget target)
     /// <summary>The component.</summary>
     public ComponentResource Parent => target.Parent;
 
+    /// <summary>
+    /// The parent of new children: the component, or the building block that is being declared in it.
+    /// </summary>
+    public Resource Owner { get; private set; } = target.Parent;
+
     public abstract RedisInfraArgs Args { get; }
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
@@ -120,12 +125,22 @@ internal abstract class ComponentScope(ComponentTarget target)
     /// </summary>
     public void LaterChildrenWaitFor(Resource check) => _prerequisite = check;
 
-    /// <summary>The options of a child. Its parent is this component; the caller's options aren't merged in.</summary>
+    /// <summary>
+    /// Lets a building block use this scope. It is the <see cref="Owner"/> until the result is disposed.
+    /// </summary>
+    public IDisposable Within(ComponentResource block)
+    {
+        var restorer = new OwnerRestorer(this, Owner);
+        Owner = block;
+        return restorer;
+    }
+
+    /// <summary>The options of a child of the <see cref="Owner"/>. The caller's options aren't merged in.</summary>
     public CustomResourceOptions Child(params Resource[] dependsOn)
     {
         var options = new CustomResourceOptions
         {
-            Parent = Parent,
+            Parent = Owner,
             // Ordinary changes replace or delete almost every kind of child, so only a few children inherit Protect.
             Protect = false,
             ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect, Inventory.Add },
@@ -223,5 +238,10 @@ internal abstract class ComponentScope(ComponentTarget target)
     {
         Children.Add(child.Resource);
         return null;
+    }
+
+    private sealed class OwnerRestorer(ComponentScope scope, Resource outer) : IDisposable
+    {
+        public void Dispose() => scope.Owner = outer;
     }
 }

@@ -26,4 +26,10 @@ internal sealed class Drain(string name, TopologyArgs args, CustomResourceOption
     /// </summary>
     [Output(SpecJson.InputName)]
     public Output<JsonElement> CheckedSpec { get; private set; } = null!;
+
+    /// <summary>The <see cref="CheckedSpec"/>. In unit tests of a program, the drain may have no outputs.</summary>
+    public Output<TSpec> SpecOr<TSpec>(Input<TSpec> declared) => CheckedSpec.Apply(json =>
+        json.ValueKind == JsonValueKind.Object
+            ? Output.Create(SpecJson.Read<TSpec>(JsonSerializer.SerializeToNode(json)))
+            : declared.ToOutput());
 }

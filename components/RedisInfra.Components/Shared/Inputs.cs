@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Utilities;
+using RedisInfra.Contract.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -22,8 +23,12 @@ internal static class Inputs
     public static InputMap<string> Map(IEnumerable<KeyValuePair<string, string>> values) =>
         values.ToImmutableDictionary(StringComparer.Ordinal);
 
-    /// <summary>The words with commas between them, as the provider reads them; null if there are none.</summary>
-    public static string? Joined(List<string>? words) => words is null or [] ? null : string.Join(',', words);
+    /// <summary>The consent to losses, as the provider reads it; null if there is none.</summary>
+    public static string? AllowedLosses(IEnumerable<string> codes, bool isCache = false)
+    {
+        var words = isCache ? codes.Append(Consent.Always) : codes;
+        return words.Any() ? string.Join(',', words) : null;
+    }
 
     /// <summary>
     /// Parses an amount. A malformed amount counts as zero, because an exception would hide the refusal by

@@ -129,6 +129,10 @@ internal static class Labels
     internal static Dictionary<string, string> ForJobs(string instance, string role) =>
         ForPods(Select("backup", $"{instance}-{role}", component: role.Split('-')[^1]));
 
+    /// <summary>The labels of an <see cref="NfsVolume"/> that belongs to no deployment.</summary>
+    internal static Dictionary<string, string> ForNfsVolume(string name) =>
+        ForPods(Select("nfs-volume", name, "volume"));
+
     /// <summary>The value of the component label of pods that run ZooKeeper.</summary>
     internal const string ZookeeperComponent = "server";
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Pulumi;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 

@@ -4,38 +4,40 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// Declares an NFS export as a PersistentVolume with its PVC. The two name each other, so nothing else can bind them.
-/// </summary>
+/// <summary>Declares the objects of an <see cref="NfsVolume"/>.</summary>
 internal static class NfsExport
 {
+    public const string DefaultSize = "8Gi";
+
+    public static InputList<string> DefaultMountOptions => ["hard", "noexec", "nosuid", "nodev"];
+
     /// <summary>Declares the volume and its PVC. When both are deleted, the files stay on the server.</summary>
-    public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
+    /// <param name="scope">The scope of the deployment, or of the <see cref="NfsVolume"/>.</param>
+    /// <param name="resourceName">The Pulumi name of the <see cref="NfsVolume"/>.</param>
+    /// <param name="nfs">The export.</param>
+    /// <param name="pair">The names and labels of the objects.</param>
+    /// <param name="optionsAfter">Creates the options of a child from its dependencies.</param>
+    public static (PersistentVolume Volume, PersistentVolumeClaim Pvc) Create(
+        ComponentScope scope, string resourceName, RedisStorage.Nfs nfs, NfsPair pair,
+        Func<Resource[], CustomResourceOptions> optionsAfter)
     {
         var name = VolumeName(scope, nfs, pair);
-        var volume = new PersistentVolume(
-            scope.ChildName(pair.VolumeRole),
-            new PersistentVolumeArgs
-            {
-                Metadata = scope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
-                Spec = VolumeSpec(nfs, scope.Namespace, pair),
-            },
-            scope.Child());
+        var volumeArgs = new PersistentVolumeArgs
+        {
+            Metadata = scope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
+            Spec = VolumeSpec(nfs, scope.Namespace, pair),
+        };
+        var volume = new PersistentVolume($"{resourceName}-pv", volumeArgs, optionsAfter([]));
+
         // With an empty class, the provisioner of the default class ignores the PVC.
         var spec = VolumeBuilder.PvcSpec(AccessMode, nfs.Size, "");
         spec.VolumeName = name;
-        var options = scope.Child(volume);
+        var options = optionsAfter([volume]);
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.
         options.IgnoreChanges.Add("spec.resources");
-        return
-        [
-            volume,
-            new PersistentVolumeClaim(
-                scope.ChildName(pair.PvcRole),
-                new PersistentVolumeClaimArgs { Metadata = scope.Meta(pair.Pvc, pair.PvcLabels), Spec = spec },
-                options),
-        ];
+        var pvcArgs = new PersistentVolumeClaimArgs { Metadata = scope.Meta(pair.Pvc, pair.PvcLabels), Spec = spec };
+        return (volume, new PersistentVolumeClaim($"{resourceName}-pvc", pvcArgs, options));
     }
 
     /// <summary>
@@ -100,19 +102,13 @@ internal static class NfsExport
 }
 
 /// <summary>The names of a static volume and of its PVC.</summary>
-/// <param name="VolumeRole">The role of the volume's resource among the component's children.</param>
-/// <param name="PvcRole">The role of the PVC's resource.</param>
 /// <param name="Volume">The volume's name without the namespace and the digest of the export.</param>
 /// <param name="Pvc">The PVC's name.</param>
 /// <param name="VolumeLabels">The labels of the volume.</param>
-/// <param name="PvcLabels">The labels of the PVC.</param>
-/// <param name="Member">The pod that uses them; null if all members share them.</param>
-internal sealed record NfsPair(
-    string VolumeRole, string PvcRole, Input<string> Volume, Input<string> Pvc, Dictionary<string, string> VolumeLabels,
-    Dictionary<string, string> PvcLabels, string? Member)
+internal sealed record NfsPair(Input<string> Volume, Input<string> Pvc, Dictionary<string, string> VolumeLabels)
 {
-    /// <summary>One volume and PVC for all members.</summary>
-    public static NfsPair Shared(
-        string rolePrefix, Input<string> pvc, Dictionary<string, string> labels, string? member = null) =>
-        new($"{rolePrefix}volume", $"{rolePrefix}claim", pvc, pvc, labels, labels, member);
+    public Dictionary<string, string> PvcLabels { get; init; } = VolumeLabels;
+
+    /// <summary>The pod that uses them; null if all members share them.</summary>
+    public string? Member { get; init; }
 }

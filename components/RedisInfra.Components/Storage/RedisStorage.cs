@@ -68,11 +68,19 @@ public abstract class RedisStorage
         public bool ExportPerMember { get; init; }
 
         /// <summary>
+        /// An existing PVC for this export, such as that of an <see cref="NfsVolume"/>, which no other pod should
+        /// mount. It can't be changed later, and can't be combined with <see cref="ExportPerMember"/>.
+        /// </summary>
+        /// <value>Its name; none unless set: the deployment declares its own volumes and PVCs.</value>
+        [OnChange(ChangeKind.Refused)]
+        public Input<string>? PvcName { get; init; }
+
+        /// <summary>
         /// The size that Kubernetes shows for each volume. NFS doesn't enforce it, so it can be changed at any time.
         /// </summary>
         /// <value>A size such as 2Gi; 8Gi unless set.</value>
         [OnChange(ChangeKind.Live), Amount]
-        public Input<string> Size { get; init; } = "8Gi";
+        public Input<string> Size { get; init; } = NfsExport.DefaultSize;
 
         /// <summary>The mount options.</summary>
         /// <value>
@@ -80,7 +88,7 @@ public abstract class RedisStorage
         /// loses writes when the server is slow, and <c>ro</c> because Redis must write.
         /// </value>
         [OnChange(ChangeKind.Live)]
-        public InputList<string> MountOptions { get; init; } = new() { "hard", "noexec", "nosuid", "nodev" };
+        public InputList<string> MountOptions { get; init; } = NfsExport.DefaultMountOptions;
     }
 
     /// <summary>A folder on the node that is deleted with the pod. The data then survives only on replicas.</summary>

@@ -15,6 +15,9 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     /// <summary>The PVC of a shared NFS export or of a single server; null if each pod has its own PVC.</summary>
     public string? SharedPvc { get; init; }
 
+    /// <summary>The PVC that all pods mount: the user's own PVC for the export, or else the shared PVC.</summary>
+    private Input<string>? MountedPvc => (Storage as RedisStorage.Nfs)?.PvcName ?? Inputs.Optional(SharedPvc);
+
     /// <summary>The first part of the roles of its objects among the component's children.</summary>
     public string RolePrefix { get; init; } = "";
 
@@ -43,7 +46,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public VolumeArgs? PodVolume => Storage switch
     {
         RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
-        _ when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
+        _ when MountedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
         _ => null,
     };
 
@@ -67,7 +70,11 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     {
         var volume = new DataVolume(Name);
         if (Storage is not RedisStorage.Ephemeral ephemeral)
-            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedPvc });
+        {
+            return Inputs.OrNull(MountedPvc?.ToOutput())
+                .Apply(pvc => volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = pvc });
+        }
+
         var folder = volume with { IsEphemeral = true };
         return ephemeral.SizeLimit?.AsQuantity().Apply(limit => folder with { SizeLimit = limit.Bytes })
             ?? Output.Create(folder);
@@ -81,20 +88,22 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public IReadOnlyList<Resource> Exports(
         ComponentScope scope, Dictionary<string, string> volumeLabels, string workload, IEnumerable<string> pods)
     {
-        if (Storage is not RedisStorage.Nfs nfs)
+        if (Storage is not RedisStorage.Nfs { PvcName: null } nfs)
             return [];
         if (SharedPvc is { } pvc)
-            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels, FixedFolder));
-        return
-        [
-            .. pods.SelectMany(pod =>
+            return Declare("nfs", new NfsPair(pvc, pvc, volumeLabels) { Member = FixedFolder });
+        return [.. pods.SelectMany(DeclareFor)];
+
+        IReadOnlyList<Resource> DeclareFor(string pod) => Declare(
+            $"nfs-{pod[(workload.Length + 1)..]}",
+            new NfsPair(FolderOf(pod), $"{Name}-{pod}", volumeLabels)
             {
-                var number = pod[(workload.Length + 1)..];
-                return NfsExport.Create(scope, nfs, new NfsPair(
-                    $"{RolePrefix}volume-{number}", $"{RolePrefix}claim-{number}", FolderOf(pod), $"{Name}-{pod}",
-                    volumeLabels, PvcLabels, FolderOf(pod)));
-            }),
-        ];
+                PvcLabels = PvcLabels,
+                Member = FolderOf(pod),
+            });
+
+        IReadOnlyList<Resource> Declare(string role, NfsPair pair) =>
+            new NfsVolume(scope, RolePrefix + role, nfs, pair).Objects;
     }
 
     private string FolderOf(string pod) => pod + FolderSuffix;

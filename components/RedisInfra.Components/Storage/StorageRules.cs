@@ -7,15 +7,17 @@ internal static class StorageRules
 {
     public const int MinMebibytes = 16;
 
-    /// <param name="prefix">The text before "Storage" in the argument's name.</param>
+    /// <param name="prefix">The text before the names of the storage's arguments, such as "Storage.".</param>
     /// <param name="storage">The storage.</param>
     /// <param name="violations">Receives the findings.</param>
     public static void Check(string prefix, RedisStorage storage, Violations violations)
     {
         var size = storage is RedisStorage.Ephemeral ? "SizeLimit" : "Size";
-        ValueRules.Size($"{prefix}Storage.{size}", "a volume", MinMebibytes, VolumeBuilder.SizeOf(storage), violations);
+        ValueRules.Size($"{prefix}{size}", "a volume", MinMebibytes, VolumeBuilder.SizeOf(storage), violations);
         if (storage is not RedisStorage.Nfs nfs)
             return;
+        if (nfs is { PvcName: not null, ExportPerMember: true })
+            violations.AddConflict($"{prefix}PvcName", $"`{prefix}ExportPerMember` is set", "A PVC has one export.");
         violations.Check(nfs.Server, server => CheckServer(prefix, server, violations));
         violations.Check(nfs.Path, path => CheckPath(prefix, path, violations));
         violations.Check(nfs.MountOptions, options =>
@@ -48,13 +50,13 @@ internal static class StorageRules
         if (string.IsNullOrWhiteSpace(server))
         {
             violations.AddMissing(
-                $"{prefix}Storage.Server", "The volumes need an NFS server.", "Set its host name or address.");
+                $"{prefix}Server", "The volumes need an NFS server.", "Set its host name or address.");
         }
         else if (!IsServer(server))
         {
             violations.AddMalformed(
-                $"{prefix}Storage.Server", server, "a host name or an address",
-                $"Put the exported folder into `{prefix}Storage.Path`.");
+                $"{prefix}Server", server, "a host name or an address",
+                $"Put the exported folder into `{prefix}Path`.");
         }
     }
 
@@ -62,19 +64,19 @@ internal static class StorageRules
     {
         if (!path.StartsWith('/'))
         {
-            violations.AddMalformed($"{prefix}Storage.Path", path, "an absolute path", "Start the path with a slash.");
+            violations.AddMalformed($"{prefix}Path", path, "an absolute path", "Start the path with a slash.");
         }
         else if (!IsPath(path))
         {
             violations.AddMalformed(
-                $"{prefix}Storage.Path", path, "a plain path",
+                $"{prefix}Path", path, "a plain path",
                 "Write the path as the server exports it, without \"..\", outer spaces or invisible characters.");
         }
     }
 
     private static void CheckOption(string prefix, string option, Violations violations)
     {
-        var argument = $"{prefix}Storage.MountOptions";
+        var argument = $"{prefix}MountOptions";
         if (IsSoft(option))
         {
             violations.Add(

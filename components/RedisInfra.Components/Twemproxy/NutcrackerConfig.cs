@@ -13,25 +13,22 @@ internal static class NutcrackerConfig
 
     /// <param name="rings">The pools.</param>
     /// <param name="domain">The domain of the shards' DNS names.</param>
-    public static string Render(IEnumerable<RingLayout> rings, string domain)
-    {
-        var text = new StringBuilder();
-        foreach (var ring in rings)
-            Append(text, ring, domain);
-        return text.ToString();
-    }
+    public static string Render(IEnumerable<RingLayout> rings, string domain) =>
+        string.Join('\n', rings.Select(ring => Render(ring.Pool, RingOf(ring, domain))));
 
-    private static void Append(StringBuilder text, RingLayout ring, string domain)
+    /// <param name="served">The pool.</param>
+    /// <param name="ring">Its servers, and the settings that decide which server has a key.</param>
+    public static string Render(ServedPool served, RingPool ring)
     {
-        var pool = ring.Args;
+        var pool = served.Args;
+        var text = new StringBuilder($"{served.Name}:\n");
         void Line(string key, string value) => text.Append("  ").Append(key).Append(": ").Append(value).Append('\n');
 
-        text.Append(text.Length == 0 ? "" : "\n").Append(pool.Name).Append(":\n");
-        Line("listen", $"0.0.0.0:{Number(ring.PodPort)}");
-        Line("hash", NutcrackerNames.NameOf(pool.Hash));
-        if (pool.HashTag is { } tag)
-            Line("hash_tag", RingFenceText.Quoted(tag));
-        Line("distribution", RingNames.NameOf(NutcrackerNames.ToModel(pool.Distribution)));
+        Line("listen", $"0.0.0.0:{Number(served.PodPort)}");
+        Line("hash", RingNames.NameOf(ring.Hash));
+        if (ring.HashTag is not "")
+            Line("hash_tag", RingFenceText.Quoted(ring.HashTag));
+        Line("distribution", RingNames.NameOf(ring.Distribution));
         if (pool.Timeout is { } timeout)
             Line("timeout", Number((long)timeout.TotalMilliseconds));
         Line("auto_eject_hosts", pool.EjectAfterFailures is null ? "false" : "true");
@@ -48,19 +45,15 @@ internal static class NutcrackerConfig
         Line("server_connections", "1");
         Line("redis", "true");
         text.Append("  servers:\n");
-        foreach (var shard in ring.Shards)
-            text.Append("   - ").Append(Server(ring, shard, domain)).Append('\n');
+        foreach (var server in ring.Servers)
+            text.Append(CultureInfo.InvariantCulture, $"   - {server.Endpoint}:{server.Weight} {server.Name}\n");
+        return text.ToString();
     }
 
-    /// <summary>The line of a shard in the file, without the dash.</summary>
     // A name with a final dot doesn't use the search list: nutcracker blocks all requests while it resolves a name. The
     // name of a shard with replicas has no dot: see PodLayout.Masters.
-    private static string Server(RingLayout ring, RingShard shard, string domain)
-    {
-        var host = ring.HasReplicas ? shard.Pod : $"{shard.Pod}.{domain}.";
-        return string.Create(CultureInfo.InvariantCulture,
-            $"{host}:{ServerDefaults.Port}:{shard.Weight} {shard.Pod}");
-    }
+    private static RingPool RingOf(RingLayout ring, string domain) =>
+        ring.RingWith(hostOf: shard => ring.HasReplicas ? shard : $"{shard}.{domain}.");
 
     private static string Number(long value) => value.ToString(CultureInfo.InvariantCulture);
 }

@@ -33,7 +33,7 @@ internal static class ProxyMonitoring
     private static MonitoringSpec Proxies(TwemproxyScope scope)
     {
         var source = new MetricsSource("proxy", scope.ProxySelector, PodLayout.ProbePort);
-        var ejects = scope.Rings.Any(ring => ring.Args.EjectAfterFailures is not null);
+        var ejects = scope.Pools.Any(pool => pool.Args.EjectAfterFailures is not null);
         return new MonitoringSpec(
             [source],
             ns => TwemproxyAlerts.Create(

@@ -25,7 +25,7 @@ internal static class ProxyServices
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Name, Labels.ForPods(scope.ProxySelector)),
             scope.ProxySelector,
-            scope.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Args.Port, ring.PodPort))),
+            scope.Pools.Select(pool => ServiceBuilder.Port(pool.Name, pool.Args.Port, pool.PodPort))),
         scope.ForClients(dependsOn));
 
     /// <summary>
@@ -39,21 +39,23 @@ internal static class ProxyServices
             policy: null, ServiceBuilder.Port(StatsPortName, scope.Args.Proxy.StatsPort)),
         scope.Child());
 
-    /// <summary>
-    /// Declares who may connect. Clients only use the proxies. Shards copy keys to one another when the ring changes.
-    /// </summary>
-    public static void DeclarePolicies(TwemproxyScope scope)
+    /// <summary>Clients only use the proxies. Shards copy keys to one another when the ring changes.</summary>
+    public static void DeclareShardPolicy(TwemproxyScope scope)
     {
-        var shards = scope.Selector;
-        var proxies = scope.ProxySelector;
         var network = new NetworkPolicies(scope);
         network.Declare(
-            scope.NodesName, shards,
-            NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
-            scope.FromJobs(), network.AgentMetrics());
+            scope.NodesName, scope.Selector,
+            NetworkPolicies.Pods([scope.Selector, scope.ProxySelector], ServerDefaults.Ports),
+            scope.FromExporter(ServerDefaults.Ports), scope.FromJobs(), network.AgentMetrics());
+    }
+
+    /// <summary>A policy can't name the hosts of other people's servers.</summary>
+    public static void DeclareProxyPolicy(TwemproxyScope scope)
+    {
+        var network = new NetworkPolicies(scope) { MayConnectAnywhere = !scope.HasShards };
         network.Declare(
-            scope.ProxyName, proxies,
-            network.Clients([scope.Args.Service.Type], scope.Rings.Select(ring => ring.PodPort)),
+            scope.ProxyName, scope.ProxySelector,
+            network.Clients([scope.Args.Service.Type], scope.Pools.Select(pool => pool.PodPort)),
             network.Metrics(scope.Args.Proxy.StatsPort), network.AgentMetrics());
     }
 }

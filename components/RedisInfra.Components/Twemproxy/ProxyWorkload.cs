@@ -9,10 +9,12 @@ namespace RedisInfra.Components;
 /// <summary>Declares the proxies and their PodDisruptionBudget.</summary>
 internal static class ProxyWorkload
 {
-    public static Resource Declare(TwemproxyScope scope, Resource[] dependsOn)
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="text">The content of nutcracker.yml.</param>
+    /// <param name="dependsOn">What must exist before the proxies.</param>
+    public static Resource Declare(TwemproxyScope scope, Output<string> text, Resource[] dependsOn)
     {
         var selector = scope.ProxySelector;
-        var text = scope.Domain.Apply(domain => NutcrackerConfig.Render(scope.Rings, domain));
         var config = VersionedConfig.Create(
             scope, scope.ProxyName, selector, "nutcracker.yml", text, NutcrackerConfig.Scripts);
         var pod = new AgentPod(scope, scope.Args.Proxy.EffectiveResources, ServerKind.Proxy)
@@ -36,6 +38,8 @@ internal static class ProxyWorkload
         yield return Variable(PodLayout.StatsPort, scope.Args.Proxy.StatsPort.ToString(CultureInfo.InvariantCulture));
         yield return Variable(PodLayout.MbufBytes, scope.Args.Proxy.MbufBytes.ToString(CultureInfo.InvariantCulture));
         yield return ContainerBuilder.FromField(PodLayout.PodIps, "status.podIPs");
+        if (!scope.HasShards)
+            yield return Variable(PodLayout.RingFromFile, "true");
         if (scope.Rings.Any(ring => ring.HasReplicas))
             yield return Variable(PodLayout.ShardSentinels, ReplicatedShards.SentinelsOfAny(scope));
     }
@@ -61,8 +65,8 @@ internal static class ProxyWorkload
                 },
             },
         };
-        foreach (var ring in scope.Rings)
-            container.Ports.Add(ContainerBuilder.Port(ring.Name, ring.PodPort));
+        foreach (var pool in scope.Pools)
+            container.Ports.Add(ContainerBuilder.Port(pool.Name, pool.PodPort));
         container.Ports.Add(ContainerBuilder.Port(ProxyServices.StatsPortName, scope.Args.Proxy.StatsPort));
         return container;
     }

@@ -36,32 +36,16 @@ internal static class ReplicatedShards
     {
         var args = ArgsOf(ring.Args);
         args.Name = shard.Pod;
-        args.Pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring));
+        args.Pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, scope.Credentials.For(ring.Args));
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
-        CopyComponentArgs(scope.Args, args);
+        args.Engine = scope.Args.Engine;
+        args.Image = scope.Args.Image;
+        args.Monitoring = scope.Args.Monitoring;
+        scope.Args.CopyPodSettingsTo(args);
         if (scope.Args.NetworkPolicy)
             args.Clients = ClientsOf(scope, ring);
         return args;
-    }
-
-    private static void CopyComponentArgs(TwemproxyPoolArgs from, RedisSentinelArgs to)
-    {
-        to.Stopped = from.Stopped;
-        to.Engine = from.Engine;
-        to.Image = from.Image;
-        to.ImagePullPolicy = from.ImagePullPolicy;
-        if (from.DeclaredImagePullSecrets is { } secrets)
-            to.ImagePullSecrets = secrets;
-        if (from.DeclaredLabels is { } labels)
-            to.Labels = labels;
-        to.Agent = from.Agent;
-        to.Pod = from.Pod;
-        to.Placement = from.Placement;
-        to.ClusterDomain = from.ClusterDomain;
-        to.Monitoring = from.Monitoring;
-        to.NetworkPolicy = from.NetworkPolicy;
-        to.MetricsClients = from.MetricsClients;
     }
 
     /// <summary>The pods that may connect to a shard.</summary>

@@ -1,6 +1,5 @@
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Twemproxy;
-using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
 
@@ -15,22 +14,6 @@ internal static class RingBackups
     public static List<RestoreJob?> DeclareRestoreChecks(TwemproxyScope scope) =>
         [.. scope.Rings.Select(ring => RestoreJob.DeclareCheck(scope, SourceOf(scope, ring)))];
 
-    /// <summary>
-    /// Formats the ring for a restore. It has no real addresses, because only the shards' names decide which shard has
-    /// a key.
-    /// </summary>
-    private static string FormatRing(RingLayout ring)
-    {
-        var servers = ring.Shards.Select(
-            shard => new RingServer(shard.Pod, shard.Pod, ServerDefaults.Port, shard.Weight));
-        return RingFenceText.Lines(new(ring.Name, [.. servers])
-        {
-            Hash = NutcrackerNames.ToModel(ring.Args.Hash),
-            HashTag = ring.Args.HashTag ?? "",
-            Distribution = NutcrackerNames.ToModel(ring.Args.Distribution),
-        });
-    }
-
     private static BackupSource SourceOf(TwemproxyScope scope, RingLayout ring)
     {
         var pool = ring.Args;
@@ -43,7 +26,8 @@ internal static class RingBackups
         return BackupSource.Create(scope, BackupTopology.Twemproxy, ring.Args, hosts, pods) with
         {
             Ring = $"{pool.Hash} {pool.Distribution} {pool.HashTag} {string.Join(',', weights)}",
-            RingLines = FormatRing(ring),
+            // A restore needs no real addresses, because only the shards' names decide which shard has a key.
+            RingLines = RingFenceText.Lines(ring.RingWith(hostOf: shard => shard)),
         };
     }
 }

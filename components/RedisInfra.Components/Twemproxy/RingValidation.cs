@@ -10,8 +10,6 @@ internal static class RingValidation
     /// <summary>The objects of a pool with this name would have the same names as those of the proxies.</summary>
     private const string ReservedPoolName = "proxy";
 
-    public static string Prefix(string pool) => $"Pools[\"{pool}\"].";
-
     public static bool IsPoolName(string name)
     {
         var isReserved = name is ReservedPoolName or ProxyServices.StatsPortName;
@@ -26,7 +24,7 @@ internal static class RingValidation
 
     public static void Check(TwemproxyServerPoolArgs pool, Input<string> image, Violations violations)
     {
-        var prefix = Prefix(pool.Name);
+        var prefix = IRedisServer.PoolPrefix(pool.Name);
         if (!IsPoolName(pool.Name))
         {
             violations.AddInvalidName(
@@ -36,34 +34,32 @@ internal static class RingValidation
                 + $"{ProxyServices.StatsPortName}.");
         }
 
-        violations.RequireRange($"{prefix}Shards", pool.Shards, 1, TwemproxyDefaults.MaxShards);
-        if (pool.Shards is >= 1 and <= TwemproxyDefaults.MaxShards)
+        violations.RequireRange($"{prefix}Shards", pool.Shards, 1, ShardLayout.MaxCount);
+        if (pool.Shards is >= 1 and <= ShardLayout.MaxCount)
             CheckWeights(prefix, pool, violations);
         violations.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
-        if (pool.HashTag is { } tag && !IsHashTag(tag))
-        {
-            violations.AddMalformed(
-                $"{prefix}HashTag", tag, "a hash tag",
-                "Write the two characters that enclose the hashed part of a key, such as {}, or leave the tag out.");
-        }
-
-        CheckTimes(prefix, pool, violations);
+        CheckRing(prefix, pool, violations);
         ServerRules.Check(pool, image, BackupTopology.Twemproxy, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static void Warn(TwemproxyServerPoolArgs pool, Violations violations)
     {
-        var prefix = Prefix(pool.Name);
         var keepsData = pool.Server.Storage is not RedisStorage.Ephemeral && !pool.Server.Persistence.IsNone;
         ServerRules.WarnOfStorage(pool, violations);
+        WarnOfRing(IRedisServer.PoolPrefix(pool.Name), pool, keepsData, violations);
+    }
+
+    public static void WarnOfRing(string prefix, TwemproxyRingArgs pool, bool keepsData, Violations violations)
+    {
         if (pool.Timeout is null)
             violations.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");
 
         if (pool.EjectAfterFailures is not null && keepsData)
             violations.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
 
-        if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
+        var hasOneShard = pool is TwemproxyServerPoolArgs { Shards: 1 };
+        if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama } && !hasOneShard)
             violations.Add(ArgumentErrors.PoorDistribution, $"{prefix}Hash");
     }
 
@@ -83,9 +79,16 @@ internal static class RingValidation
         }
     }
 
-    private static void CheckTimes(
-        string prefix, TwemproxyServerPoolArgs pool, Violations violations)
+    public static void CheckRing(string prefix, TwemproxyRingArgs pool, Violations violations)
     {
+        violations.RequireRange($"{prefix}Port", pool.Port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort);
+        if (pool.HashTag is { } tag && !IsHashTag(tag))
+        {
+            violations.AddMalformed(
+                $"{prefix}HashTag", tag, "a hash tag",
+                "Write the two characters that enclose the hashed part of a key, such as {}, or leave the tag out.");
+        }
+
         if (pool.Timeout is { } timeout)
         {
             violations.RequireRange(

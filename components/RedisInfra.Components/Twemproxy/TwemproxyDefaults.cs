@@ -18,7 +18,6 @@ internal static class TwemproxyDefaults
     public const int Proxies = 2;
     public const int MaxProxies = 100;
     public const int MaxReplicas = 4;
-    public const int MaxShards = 1000;
     public const int MaxWeight = 1000;
     public const int MinPort = 1;
     public const int MaxPort = 65535;
@@ -35,9 +34,6 @@ internal static class TwemproxyDefaults
     public const int DrainSeconds = 5;
 
     public const int ProxyGraceSeconds = DrainSeconds + 15;
-
-    /// <summary>The grace period. Without a replica, a shard saves all its data when it stops.</summary>
-    public const int ShardGraceSeconds = 60;
 
     public static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(400);
     public static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(1);

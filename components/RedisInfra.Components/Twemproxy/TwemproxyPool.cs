@@ -12,9 +12,6 @@ public sealed class TwemproxyPool : RedisComponent
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:TwemproxyPool";
 
-    /// <summary>The option that makes StackExchange.Redis avoid the commands that twemproxy lacks.</summary>
-    private const string ProxyOption = ",proxy=Twemproxy";
-
     /// <summary>Declares the proxies and their shards.</summary>
     /// <param name="name">
     /// The Pulumi name, and the default of <see cref="RedisInfraArgs.Name"/>. It must be unique in the stack, so derive
@@ -39,20 +36,19 @@ public sealed class TwemproxyPool : RedisComponent
         var account = PodBuilder.Account(scope);
         var shardNames = ProxyServices.Shards(scope);
         scope.AgentSecret = AgentFiles.Declare(scope);
-        ProxyServices.DeclarePolicies(scope);
+        ProxyServices.DeclareShardPolicy(scope);
+        ProxyServices.DeclareProxyPolicy(scope);
 
         var takeover = TakeoverSteps.DeclareCheck(scope, scope.TakeoverDestination);
         var restores = RingBackups.DeclareRestoreChecks(scope);
         var backups = RingBackups.DeclareBackupChecks(scope);
 
-        var rings = ShardWorkloads.Declare(scope, auth, restores, neededByPods: [shardNames, account]);
+        var rings = PoolShards.Declare(scope, auth, restores, neededByPods: [shardNames, account]);
         // The shards tell a proxy which ring to use, and a proxy is only ready when it reaches one of the shards.
-        var proxies = ProxyWorkload.Declare(scope, dependsOn: [account, .. rings]);
-        ProxyServices.Stats(scope);
-        var service = ProxyServices.Client(scope, proxies);
-        var lastStep = takeover.DeclareImportAndAliases(service)[0];
+        var proxies = new TwemproxyDeployment(scope, dependsOn: [account, .. rings]);
+        var lastStep = takeover.DeclareImportAndAliases(proxies.Service)[0];
         backups?.DeclareCronJobs();
-        ProxyMonitoring.Declare(scope, proxies);
+        ProxyMonitoring.Declare(scope, proxies.Proxies);
 
         SetOutputs(scope, auth, lastStep);
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
@@ -87,12 +83,12 @@ public sealed class TwemproxyPool : RedisComponent
         var rings = scope.Rings;
         var bindings = rings.Select(
             ring => new ServiceBinding(ring.Name, scope.Name, ring.Args.Port, User: null, auth.Password));
-        Publish(scope, auth, [.. bindings], ProxyOption, lastStep);
+        Publish(scope, auth, [.. bindings], TwemproxyDeployment.ProxyOption, lastStep);
 
         Endpoints = Host.Apply(
             host => rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Args.Port}"));
         // A connection string without an endpoint is the part that all pools share.
-        var sharedOptions = scope.Credentials.ConnectionString(auth, Output.Create(ProxyOption));
+        var sharedOptions = scope.Credentials.ConnectionString(auth, Output.Create(TwemproxyDeployment.ProxyOption));
         ConnectionStrings = Output.Tuple(Endpoints, sharedOptions).Apply(values =>
         {
             var (endpoints, options) = values;
@@ -100,7 +96,7 @@ public sealed class TwemproxyPool : RedisComponent
         });
         Shards = scope.NamespaceDomain.After(lastStep.Urn)
             .Apply(domain => rings.ToImmutableDictionary(ring => ring.Name, ring => AddressesOf(ring, domain)));
-        StatsEndpoint = Namespace.Apply(ns => $"{scope.StatsName}.{ns}.svc:{scope.Args.Proxy.StatsPort}");
+        StatsEndpoint = scope.StatsEndpointIn(Namespace);
     }
 
     private static ImmutableArray<string> AddressesOf(RingLayout ring, string domain)

@@ -17,8 +17,8 @@ public sealed class TwemproxyPoolArgs : RedisTopologyArgs
     public RedisServiceArgs Service { get; set; } = new();
 
     internal override int GraceSeconds => Pools.Any(pool => pool.ReplicasPerShard > 0)
-        ? Math.Max(SentinelDefaults.GraceSeconds, TwemproxyDefaults.ShardGraceSeconds)
-        : TwemproxyDefaults.ShardGraceSeconds;
+        ? Math.Max(SentinelDefaults.GraceSeconds, ShardLayout.GraceSeconds)
+        : ShardLayout.GraceSeconds;
 
     internal override IReadOnlyList<IRedisServer> Servers => Pools;
 }

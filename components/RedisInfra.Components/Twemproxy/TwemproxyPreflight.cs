@@ -17,7 +17,7 @@ internal static class TwemproxyPreflight
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddPlacement("proxies", scope.Args.Proxy.Replicas, scope.PlacementOf(scope.ProxySelector));
         preflight.AddGroup(new(GroupKind.Proxies, scope.ProxyName, Shards: 1, scope.Args.Proxy.Replicas));
-        preflight.Nfs.IsAlwaysDeclared = true;
+        preflight.Nfs.IsAlwaysDeclared = scope.HasShards;
         foreach (var ring in scope.Rings)
             AddRing(preflight, scope, ring);
 

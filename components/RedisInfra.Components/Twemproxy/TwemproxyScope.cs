@@ -1,3 +1,4 @@
+using Pulumi;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
@@ -5,16 +6,14 @@ using RedisInfra.Model.Takeover.Sources;
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of the proxies' and shards' objects need.</summary>
-internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget target) : TopologyScope(target)
+internal class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget target) : TopologyScope(target)
 {
     public override TwemproxyPoolArgs Args => args;
 
     /// <summary>The deployment only is a cache if all pools are, because they share their Service.</summary>
-    public override string? AllowDataLoss => new RedisServerArgs
-    {
-        Cache = Args.Pools.All(pool => pool.Server.Cache),
-        AllowDataLoss = [.. Args.Pools.SelectMany(pool => pool.Server.AllowDataLoss).Distinct()],
-    }.AllowedLosses;
+    public override string? AllowDataLoss => Inputs.AllowedLosses(
+        Args.Pools.SelectMany(pool => pool.Server.AllowDataLoss).Distinct(),
+        isCache: Args.Pools.All(pool => pool.Server.Cache));
 
     public override string NodesRole => "shards";
 
@@ -25,6 +24,12 @@ internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget tar
     public Dictionary<string, string> ProxySelector => Labels.ProxySelector(Name);
 
     public IReadOnlyList<RingLayout> Rings => field ??= RingLayout.AllOf(Name, Args);
+
+    /// <summary>The pools that the proxies serve.</summary>
+    public virtual IReadOnlyList<ServedPool> Pools => [.. Rings.Select(ring => ring.Pool)];
+
+    /// <summary>Whether the servers belong to the deployment, and tell its proxies which ring to use.</summary>
+    public bool HasShards => Rings.Count > 0;
 
     /// <summary>The instance labels of all pods. The pods of a shard with replicas have the shard's name.</summary>
     public IReadOnlyList<string> Instances =>
@@ -44,4 +49,7 @@ internal sealed class TwemproxyScope(TwemproxyPoolArgs args, ComponentTarget tar
             };
         }
     }
+
+    public Output<string> StatsEndpointIn(Output<string> ns) =>
+        ns.Apply(name => $"{StatsName}.{name}.svc:{Args.Proxy.StatsPort}");
 }

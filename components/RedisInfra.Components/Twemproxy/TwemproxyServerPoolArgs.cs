@@ -3,8 +3,6 @@ namespace RedisInfra.Components;
 /// <summary>A pool of shards with its own port on the proxies.</summary>
 public sealed class TwemproxyServerPoolArgs : TwemproxyRingArgs, IRedisServer
 {
-    internal const int DefaultShards = 3;
-
     /// <summary>
     /// The name of the pool. It is used in nutcracker's configuration, for the pods and for the port of the Service.
     /// </summary>
@@ -15,7 +13,7 @@ public sealed class TwemproxyServerPoolArgs : TwemproxyRingArgs, IRedisServer
     /// <summary>The number of shards.</summary>
     /// <value>1 to 1000; 3 unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]
-    public int Shards { get; set; } = DefaultShards;
+    public int Shards { get; set; } = ShardLayout.DefaultCount;
 
     /// <summary>
     /// The number of replicas of each shard. A shard with replicas has three Sentinels of its own, and the proxies

@@ -24,10 +24,6 @@ internal static class TwemproxyUsers
         });
     }
 
-    /// <summary>The credentials with the settings of a ring's servers.</summary>
-    public static PodCredentials ForRing(TwemproxyScope scope, RingLayout ring) =>
-        scope.Credentials with { SettingsKey = LiveSettings.KeyOf(ring.Args) };
-
     private static ProxyCredentials ForProxies(TwemproxyScope scope, UserPassword password)
     {
         var args = scope.Args;

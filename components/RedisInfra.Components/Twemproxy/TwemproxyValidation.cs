@@ -83,26 +83,24 @@ internal static class TwemproxyValidation
         var owners = new Dictionary<int, string>();
         foreach (var pool in args.Pools)
         {
-            var argument = $"{RingValidation.Prefix(pool.Name)}Port";
-            violations.RequireRange(argument, pool.Port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort);
+            var argument = $"{IRedisServer.PoolPrefix(pool.Name)}Port";
             if (!owners.TryAdd(pool.Port, argument))
-                ReportDuplicate(argument, pool.Port, $"`{owners[pool.Port]}`");
+                ReportDuplicate(argument, pool.Port, $"`{owners[pool.Port]}`", violations);
         }
-
-        var statsPort = args.Proxy.StatsPort;
-        violations.RequireRange(
-            "Proxy.StatsPort", statsPort, TwemproxyDefaults.MinPodPort, TwemproxyDefaults.MaxPort,
-            $"Only root can use ports below {TwemproxyDefaults.MinPodPort}, and the proxies don't run as root.");
-        if (statsPort is PodLayout.ProbePort or PodLayout.CallPort)
-            ReportDuplicate("Proxy.StatsPort", statsPort, "the agent");
-
-        void ReportDuplicate(string argument, int port, string owner) => violations.Add(
-            ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owner}.",
-            remedy: "Choose another port.");
     }
 
-    private static void CheckProxy(TwemproxyProxyArgs proxy, Violations violations)
+    private static void ReportDuplicate(string argument, int port, string owner, Violations violations) =>
+        violations.Add(
+            ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owner}.",
+            remedy: "Choose another port.");
+
+    public static void CheckProxy(TwemproxyProxyArgs proxy, Violations violations)
     {
+        violations.RequireRange(
+            "Proxy.StatsPort", proxy.StatsPort, TwemproxyDefaults.MinPodPort, TwemproxyDefaults.MaxPort,
+            $"Only root can use ports below {TwemproxyDefaults.MinPodPort}, and the proxies don't run as root.");
+        if (proxy.StatsPort is PodLayout.ProbePort or PodLayout.CallPort)
+            ReportDuplicate("Proxy.StatsPort", proxy.StatsPort, "the agent", violations);
         violations.RequireRange(
             "Proxy.Replicas", proxy.Replicas, 1, TwemproxyDefaults.MaxProxies,
             "Clients only reach the shards through a proxy.");

@@ -54,7 +54,7 @@ internal static class ZookeeperConfig
         .Tuple(args.Image.ToOutput(), args.EffectiveResources.Memory.ToOutput())
         .Apply(pair => new DataCheckSpec(pair.Item1, pair.Item2.Bytes)
         {
-            AllowDataLoss = Inputs.Joined(args.AllowDataLoss) ?? "",
+            AllowDataLoss = Inputs.AllowedLosses(args.AllowDataLoss) ?? "",
         });
 
     /// <summary>The heap in MiB.</summary>

@@ -8,7 +8,7 @@ internal sealed class ZookeeperScope(ZookeeperEnsembleArgs args, ComponentTarget
 
     public override ZookeeperEnsembleArgs Args => args;
 
-    public override string? AllowDataLoss => Inputs.Joined(Args.AllowDataLoss);
+    public override string? AllowDataLoss => Inputs.AllowedLosses(Args.AllowDataLoss);
 
     public override string NodesRole => "servers";
 

@@ -71,9 +71,9 @@ internal static class ZookeeperValidation
         new PasswordRules(allowsWeak: null, violations).Check("Password", args.Password);
         TlsRules.Check(args.Tls, violations);
         violations.Check(args.Config, config => CheckConfig(config, violations));
-        StorageRules.Check("", args.Storage, violations);
+        StorageRules.Check("Storage.", args.Storage, violations);
         if (args.LogStorage is not null)
-            StorageRules.Check("Log", args.LogStorage, violations);
+            StorageRules.Check("LogStorage.", args.LogStorage, violations);
         MonitoringRules.Check(args.Monitoring, violations);
         return violations;
     }

@@ -47,6 +47,8 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     public async Task<ProxyPool> QueryPoolAsync(string name)
     {
         var pool = _declared.Single(declared => declared.Name == name);
+        if (pod.Variable(PodLayout.RingFromFile) is not "")
+            return pool;
         return pool.AllowedBy(await Task.WhenAll(pool.Shards().Select(ReadFenceAsync)));
     }
 

@@ -18,14 +18,17 @@ internal sealed class DeployedComponent
 {
     private const string StandaloneType = "redisinfra:index:RedisStandalone";
     private const string ZookeeperType = "redisinfra:index:ZookeeperEnsemble";
+    private const string SentinelType = "redisinfra:index:RedisSentinel";
+    private const string ProxiesType = "redisinfra:index:TwemproxyDeployment";
+    private const string StatefulSetType = "redisinfra:index:RedisStatefulSet";
     private const string PreflightType = "redisinfra:index:Preflight";
     private const string TopologyType = "redisinfra:index:Topology";
     private const string DrainType = "redisinfra:index:Drain";
 
     private static readonly string[] s_componentTypes =
     [
-        StandaloneType, "redisinfra:index:RedisCluster", "redisinfra:index:RedisSentinel",
-        "redisinfra:index:TwemproxyPool", ZookeeperType,
+        StandaloneType, "redisinfra:index:RedisCluster", SentinelType, "redisinfra:index:TwemproxyPool", ZookeeperType,
+        StatefulSetType, ProxiesType,
     ];
 
     private static readonly string[] s_workloadTypes =
@@ -75,7 +78,12 @@ internal sealed class DeployedComponent
     /// <summary>The objects, each as Pulumi has applied it. Null until the first preflight has passed.</summary>
     public Declaration? Declaration { get; }
 
-    public bool IsStandalone => _component.Type == StandaloneType;
+    /// <summary>
+    /// Whether its servers know nothing of other servers: a standalone server, or a RedisStatefulSet.
+    /// </summary>
+    public bool HasIndependentServers => _component.Type is StandaloneType or StatefulSetType;
+
+    public bool HasRedisServers => _component.Type is not (ZookeeperType or ProxiesType);
 
     public bool IsZookeeper => _component.Type == ZookeeperType;
 
@@ -89,9 +97,10 @@ internal sealed class DeployedComponent
     /// <summary>Whether the first update has come far enough that the state names the servers.</summary>
     public bool IsCreated => HasServers(_component);
 
-    /// <summary>The names of nested components whose servers the state doesn't name yet.</summary>
+    /// <summary>The names of shards with replicas whose servers the state doesn't name yet.</summary>
     public IEnumerable<string> UnfinishedParts =>
-        _resources.Where(resource => IsComponent(resource) && !HasServers(resource)).Select(part => part.Name);
+        _resources.Where(resource => resource.Type == SentinelType && !HasServers(resource))
+            .Select(part => part.Name);
 
     /// <summary>Whether an update has begun to add or remove servers, and hasn't reached its Topology.</summary>
     public bool HasUnfinishedResize => Topologies.Any(IsBehindItsDrain);
@@ -164,7 +173,8 @@ internal sealed class DeployedComponent
     private bool HasServers(StateResource component)
     {
         var types = _byParent[component.Urn].Select(child => child.Type);
-        return component.Type == StandaloneType ? types.Intersect(s_workloadTypes).Any() : types.Contains(TopologyType);
+        var hasTopology = component.Type is not (StandaloneType or ProxiesType);
+        return hasTopology ? types.Contains(TopologyType) : types.Intersect(s_workloadTypes).Any();
     }
 
     /// <summary>An update gives the new servers to NAME-drain before the pods, and to NAME-topology after.</summary>

@@ -19,6 +19,7 @@ internal static class Removals
     private const string Volumes = $"{PlannedStep.OwnTypePrefix}Volumes";
     private const string RedisCluster = $"{PlannedStep.OwnTypePrefix}RedisCluster";
     private const string TwemproxyPool = $"{PlannedStep.OwnTypePrefix}TwemproxyPool";
+    private const string RedisStatefulSet = $"{PlannedStep.OwnTypePrefix}RedisStatefulSet";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const string Pvc = "kubernetes:core/v1:PersistentVolumeClaim";
 
@@ -110,7 +111,7 @@ internal static class Removals
         if (deletions.Any(step => IsDrain(step, ClusterSpec.Kind) || IsPoolDrain(step)))
             return true;
 
-        var hasShards = deletions.First().Component is RedisCluster or TwemproxyPool;
+        var hasShards = deletions.First().Component is RedisCluster or TwemproxyPool or RedisStatefulSet;
         if (hasShards && !deletions.Any(step => step.Type == HealthCheck))
             return false;
         return deletions.Any(step => step.OldDurability is not null || DeletesPvcs(step));

@@ -32,7 +32,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var tables = observation.Topologies.SelectMany(TablesOf).ToList();
         if (declaration.IsStopped)
             tables.Add(StoppedTable.Create(deployment, declaration, observation));
-        else if (deployment.IsStandalone)
+        else if (deployment.HasIndependentServers)
             tables.Add(StandaloneTable(deployment.Name, declaration));
         if (declaration.Redundancy?.Groups.FirstOrDefault(group => group.Kind == GroupKind.Proxies) is { } proxies)
             tables.Add(ProxyTable(deployment.Name, proxies));
@@ -45,7 +45,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
     {
         ObservedTopology.RedisCluster cluster => [ClusterTable(cluster.Name, cluster.Views)],
         ObservedTopology.SentinelSet set => [ServerTable(set), SentinelTable(set)],
-        ObservedTopology.Pool pool => [PoolTable(pool)],
+        ObservedTopology.Pool pool => pool.Declared.HasProxies ? [PoolTable(pool)] : [],
         ObservedTopology.Ensemble ensemble => [EnsembleTable(ensemble)],
         _ => throw new ArgumentOutOfRangeException(nameof(topology)),
     };
@@ -56,7 +56,10 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var existing = new PodRoster(declaration, observation.Pods).All.Where(pod => pod.IsDataServer);
         var pods = declaration.Workloads.SelectMany(workload => workload.PodNames)
             .Union(existing.Select(pod => pod.Name));
-        return new("standalone", name, "standalone server", [.. pods.Select(StandaloneRow)]);
+        var summary = declaration.Workloads.Sum(workload => workload.Replicas) > 1
+            ? "independent servers"
+            : "standalone server";
+        return new("standalone", name, summary, [.. pods.Select(StandaloneRow)]);
     }
 
     private StatusCell[] StandaloneRow(string pod)

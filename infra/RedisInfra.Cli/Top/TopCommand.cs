@@ -76,13 +76,13 @@ internal sealed class TopCommand(IAnsiConsole console)
     private static List<DeployedComponent> Choose(StackRecords records, string? name)
     {
         var named = name is null ? records.Deployments : [records.Find(name)];
-        var redis = named.Where(deployment => !deployment.IsZookeeper).ToList();
+        var redis = named.Where(deployment => deployment.HasRedisServers).ToList();
         if (redis.FindAll(deployment => !deployment.IsStopped) is [_, ..] running)
             return running;
         if (redis.Count > 0)
             throw new DiagnosticException([.. redis.Select(stopped => StopErrors.Stopped.At(stopped.Name))]);
 
-        var text = name is null ? "The stack has no Redis." : "This is a ZooKeeper ensemble, and top only reads Redis.";
+        var text = name is null ? "The stack has no Redis." : "It has no Redis servers, and top only reads those.";
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name ?? "top", text, remedy: "`redisinfra status` shows the deployments of the stack."));
     }

@@ -83,9 +83,10 @@ public static class TwemproxyErrors
 
     public static readonly DiagnosticDescriptor RingChangeRefused = new(
         "RI3461",
-        Text: "The ring of a pool would change, and onRingChange is refuse.",
-        Cause: "",
-        Remedy: "Leave the ring as it is, or set onRingChange to move.");
+        Text: "Keys would belong to other servers, and wouldn't be moved there.",
+        Cause: "The pool has onRingChange: refuse, or it is a RedisStatefulSet or a TwemproxyDeployment.",
+        Remedy: "Leave the ring as it is, or set a pool's onRingChange to move. For a building block, the message has "
+            + "a code that allows the loss.");
 
     public static readonly DiagnosticDescriptor RingRemapped = new(
         "RI3462",

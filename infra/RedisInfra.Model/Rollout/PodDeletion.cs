@@ -68,6 +68,28 @@ public static class PodDeletion
         _ => false,
     };
 
+    /// <summary>
+    /// The loss if servers are removed although no keys can be moved; null if all say that they are empty.
+    /// </summary>
+    /// <param name="where">The deployment in messages.</param>
+    /// <param name="leaving">The names of the servers' pods.</param>
+    /// <param name="pods">Those of these pods that exist.</param>
+    public static Risk? LossWithoutMove(string where, IReadOnlyList<string> leaving, IReadOnlyList<PodData> pods)
+    {
+        var needed = pods.Where(pod => pod.Server is not RedisServer { IsEmpty: true, IsLoading: false }).ToList();
+        var missing = leaving.Except(pods.Select(pod => pod.Name)).ToList();
+        List<string> names = [.. needed.Select(pod => pod.Name), .. missing];
+        if (names.Count == 0)
+            return null;
+
+        var reasons = needed.Select(WhyNeeded).Concat(missing.Select(name => $"{name} has no pod that could be asked"));
+        var finding = TwemproxyErrors.RingChangeRefused.At(
+            where, $"{Amounts.List(leaving)} would be removed, and {Amounts.List(reasons)}.",
+            cause: "These keys aren't moved, because only the clients know where a key belongs.",
+            remedy: "Roll back the change, or let your application empty these servers first.");
+        return new Risk(RiskKind.Loss, finding) { Loss = $"the keys of {Amounts.List(names)}" };
+    }
+
     /// <summary>The refusal to delete pods for which <see cref="IsRemovable"/> is false.</summary>
     public static Diagnostic RemovalRefusal(IReadOnlyList<PodData> pods) => RolloutErrors.NotReleased.At(
         Amounts.List(pods.Select(pod => pod.Name)),

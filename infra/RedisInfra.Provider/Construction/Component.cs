@@ -1,17 +1,25 @@
 using System.Reflection;
 using Pulumi;
-using RedisInfra.Stacks;
+using RedisInfra.Components;
+using Topology = RedisInfra.Stacks.Topology;
 
 namespace RedisInfra.Provider.Construction;
 
-/// <summary>A component that programs in other languages can declare: one for each topology of a stack file.</summary>
-/// <param name="Topology">Creates and checks its arguments.</param>
-/// <param name="Constructor">Takes the name, the arguments and the options.</param>
-internal sealed record Component(Topology Topology, ConstructorInfo Constructor)
+/// <summary>A component that programs in other languages can declare: a topology or a building block.</summary>
+/// <param name="ArgsType">The type of its arguments.</param>
+/// <param name="Check">Checks the arguments.</param>
+internal sealed record Component(Type ArgsType, Func<string, ResourceArgs, Violations> Check)
 {
-    public static IReadOnlyList<Component> All { get; } = [.. Topology.All.SelectMany(FindFor)];
+    public static IReadOnlyList<Component> All { get; } =
+    [
+        .. Topology.All.Select(topology => new Component(topology.Args().GetType(), topology.Check)),
+        Block<NfsVolumeArgs>(NfsVolume.Check),
+        Block<RedisStatefulSetArgs>(RedisStatefulSetValidation.Check),
+        Block<TwemproxyDeploymentArgs>(TwemproxyDeploymentValidation.Check),
+    ];
 
-    public Type Type => Constructor.DeclaringType!;
+    /// <summary>Each component has the name of its arguments, without "Args".</summary>
+    public Type Type => ArgsType.Assembly.GetType(ArgsType.FullName![..^"Args".Length], throwOnError: true)!;
 
     public string Token => $"redisinfra:index:{Type.Name}";
 
@@ -29,16 +37,9 @@ internal sealed record Component(Topology Topology, ConstructorInfo Constructor)
     }
 
     public ComponentResource Declare(string name, ResourceArgs args, ComponentResourceOptions options) =>
-        (ComponentResource)Constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, [name, args, options], null);
+        (ComponentResource)Type.GetConstructors().Single()
+            .Invoke(BindingFlags.DoNotWrapExceptions, null, [name, args, options], null);
 
-    /// <summary>The component of a topology is the type whose constructor takes the topology's arguments.</summary>
-    private static IEnumerable<Component> FindFor(Topology topology)
-    {
-        var args = topology.Args().GetType();
-        foreach (var type in args.Assembly.GetExportedTypes())
-        {
-            if (type.GetConstructor([typeof(string), args, typeof(ComponentResourceOptions)]) is { } constructor)
-                yield return new Component(topology, constructor);
-        }
-    }
+    private static Component Block<TArgs>(Func<string, TArgs, Violations> check) where TArgs : ResourceArgs =>
+        new(typeof(TArgs), (name, args) => check(name, (TArgs)args));
 }

@@ -53,11 +53,11 @@ internal static class ComponentFactory
         var violations = new Violations(subject);
         var keys = new ObjectReader(violations, Root, inputs.Json);
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
-        var args = (RedisInfraArgs)component.Topology.Args();
+        var args = (ResourceArgs)Activator.CreateInstance(component.ArgsType)!;
         reader.Fill(args);
         StackFile.CheckIdleKeys(args, keys);
         keys.Finish();
-        reader.Report(await component.Topology.Check(request.Name, args).AllAsync());
+        reader.Report(await component.Check(request.Name, args).AllAsync());
 
         var errors = inputs.Review(subject, violations);
         return errors.Count == 0 ? args : throw new DiagnosticException(errors.ConvertAll(WithoutRoot));

@@ -80,9 +80,8 @@ internal sealed class PackageSchema
 
     private JsonObject Describe(Component component)
     {
-        var args = component.Topology.Args().GetType();
         _inputs = new Group();
-        Add(args, _inputs);
+        Add(component.ArgsType, _inputs);
 
         var outputs = new Group();
         foreach (var (name, property) in component.Outputs)

@@ -22,6 +22,7 @@ internal static class InputRecords
         [ClusterSpec.Kind] = typeof(ClusterSpec),
         [DeclaredSet.Kind] = typeof(DeclaredSet),
         [PoolSpec.Kind] = typeof(PoolSpec),
+        [ProxyRingSpec.Kind] = typeof(ProxyRingSpec),
         [EnsembleSpec.Kind] = typeof(EnsembleSpec),
         [RestoreSpec.Kind] = typeof(RestoreSpec),
         [RestoreSpec.LockKind] = typeof(RestoreSpec),

@@ -1,13 +1,13 @@
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
-using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Removal;
+using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -20,8 +20,6 @@ namespace RedisInfra.Provider.Twemproxy;
 internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineLog log)
     : DrainStrategy<PoolSpec>(environment, log)
 {
-    private const string ChangeIdOutput = "lastChangeId";
-
     private readonly RingWork _work = new(environment, log, isDrain: true);
 
     /// <summary>
@@ -38,7 +36,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
     {
-        if (inputs is not null && Read(request.OldInputs) is { } old)
+        if (inputs is { Spec.HasProxies: true } && Read(request.OldInputs) is { } old)
             await CompareAsync(request.Urn, old, inputs, failures);
         return request.NewInputs;
     }
@@ -46,6 +44,12 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     protected override async Task PreviewDrainAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         change = WithChangeId(change);
+        if (!change.Inputs.Spec.HasProxies)
+        {
+            await PreviewWithoutProxiesAsync(change, cancellationToken);
+            return;
+        }
+
         await RefuseAbsentPodsAsync(change, cancellationToken);
         await _work.PreviewAsync(change, cancellationToken);
     }
@@ -54,6 +58,12 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     {
         change = WithChangeId(change);
         var inputs = change.Inputs;
+        if (!inputs.Spec.HasProxies)
+        {
+            await LeavingKeys.RefuseAsync(Environment, change, cancellationToken);
+            return;
+        }
+
         var old = change.OldInputs;
         await RefuseAbsentPodsAsync(change, cancellationToken);
         await using var session = await RingSession.OpenAsync(
@@ -75,19 +85,20 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         }
     }
 
-    /// <summary>
-    /// Gives each change of the declared ring a new id. The id doesn't depend on the keys or on the progress of the
-    /// move, so a consent code stays valid under load and after an interruption.
-    /// </summary>
+    private async Task PreviewWithoutProxiesAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    {
+        var allowed = await Environment.AskAsync(
+            Timeouts.Plan, deadline => LeavingKeys.RefuseAsync(Environment, change, deadline),
+            why => Log.UncheckedAsync(change.Urn, "the servers that leave", why), cancellationToken);
+        if (allowed is not null)
+            await Log.WarnAsync(change.Urn, EffectKind.DataLoss, DataCheckResource.Describe(allowed));
+    }
+
     private static Change<RingInputs> WithChangeId(Change<RingInputs> change)
     {
         var ring = change.Inputs.Spec.Ring;
-        var last = change.OldOutputs.Read<string>(ChangeIdOutput);
         var isSameRing = change.OldInputs is { } old && RingForecast.Differences(old.Spec.Ring, ring).IsEmpty;
-        var id = last is not null && isSameRing
-            ? last
-            : Consent.Next(last ?? change.Urn, [RingMoveText.Format(ring, ring)]);
-        change.Outputs[ChangeIdOutput] = new(id);
+        var id = RingChangeId.Record(change, RingMoveText.Format(ring, ring), isSameRing);
         return change with { Inputs = change.Inputs with { ChangeId = id } };
     }
 
@@ -171,7 +182,8 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         if (desired.Spec.OnChange == RingChangePolicy.Refuse)
         {
             var refusal = TwemproxyErrors.RingChangeRefused.At(
-                desired.Where, text, cause: $"Then {share} would belong to other shards, and onRingChange is refuse.");
+                desired.Where, text, cause: $"Then {share} would belong to other shards, and onRingChange is refuse.",
+                remedy: "Leave the ring as it is, or set onRingChange to move.");
             failures.Add(new CheckFailure("", refusal.ToString()));
             return;
         }

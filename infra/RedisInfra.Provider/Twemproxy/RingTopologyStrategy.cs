@@ -23,6 +23,9 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     protected override async Task<bool> HasDriftedAsync(
         DiffRequest request, RingInputs inputs, CancellationToken cancellationToken)
     {
+        if (!inputs.Spec.HasProxies)
+            return false;
+
         await using var session = await RingSession.OpenAsync(
             environment, inputs, inputs, inputs.Access, Timeouts.Read, cancellationToken);
         if (await RingWork.FindMissingAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
@@ -46,11 +49,16 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     }
 
     protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>
-        change.IsNew ? Task.CompletedTask : _work.PreviewAsync(change, cancellationToken);
+        change.IsNew || !change.Inputs.Spec.HasProxies
+            ? Task.CompletedTask
+            : _work.PreviewAsync(change, cancellationToken);
 
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
+        if (!inputs.Spec.HasProxies)
+            return;
+
         await using var session = await RingSession.OpenAsync(
             environment, inputs, change.OldInputs, inputs.Access, Timeouts.Update, cancellationToken);
         var view = await _work.ObserveAsync(session, inputs, change.OldInputs, cancellationToken);

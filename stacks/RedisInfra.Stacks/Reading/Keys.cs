@@ -42,7 +42,9 @@ internal static class Keys
         [(typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.HashTag))] = "",
     };
 
-    /// <summary>The arguments that have keys, in their order. The servers' settings have no group of their own.</summary>
+    /// <summary>
+    /// The arguments that have keys, in their order. The servers' settings have no group of their own.
+    /// </summary>
     public static IEnumerable<PropertyInfo> ArgumentsOf(Type type) => type
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)
         .Where(property => HasKey(type, property))

@@ -141,6 +141,7 @@ internal static class SettingValues
         ("It names an object or a port that would have to exist, or be free", [
             "passwordSecret.*", "*ecretName", "backups.keyFingerprint", "backups.to.nfs", "backups.to.claim.name",
             "backups.scratchStorageClass", "pod.priorityClass", "pod.runtimeClass", "*.nodePort", "*.nodePorts",
+            "*.nfs.pvcName",
         ]),
         ("Kubernetes gets it unchanged, like pod.env and pod.tolerations", [
             "pod.affinity", "pod.sidecars", "pod.initContainers", "pod.volumeMounts", "placement.topologySpread",

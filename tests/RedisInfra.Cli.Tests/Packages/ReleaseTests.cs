@@ -85,6 +85,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     }
 
     [Theory]
+    [InlineData("building-blocks", "TwemproxyDeployment sessions")]
     [InlineData("cluster", "RedisCluster orders")]
     [InlineData("sentinel", "RedisSentinel sessions")]
     [InlineData("standalone", "RedisStandalone queue")]

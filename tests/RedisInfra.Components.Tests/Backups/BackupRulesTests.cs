@@ -27,7 +27,7 @@ public sealed class BackupRulesTests
             [
                 "RI2003 Backups", "RI2003 Backups.Image", "RI2003 Backups.KeepLast", "RI2003 Backups.Schedule",
                 "RI2003 Backups.ScratchLimit", "RI2003 Backups.Timeout", "RI2003 Backups.To.Bucket",
-                "RI2003 Backups.To.Endpoint", "RI2003 Backups.To.Folder", "RI2015 Config",
+                "RI2003 Backups.To.Endpoint", "RI2003 Backups.To.Folder", "RI2015 Server.Config",
                 "RI2020 Backups.ScratchStorageClass",
             ],
             found.Places().Order());

@@ -39,7 +39,9 @@ public sealed class RestoreTests
         {
             var args = Usual();
             change(args);
-            Assert.True(declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Server = { Restore = args } }))), name);
+            Assert.True(
+                declared.Add(ArgsChanges.Declared(await ServerRun.OfAsync(new() { Server = { Restore = args } }))),
+                name);
         }
     }
 
@@ -64,9 +66,10 @@ public sealed class RestoreTests
 
         Assert.Equal(
             [
-                "RI2003 Restore", "RI2003 Restore.Backup", "RI2003 Restore.Files", "RI2003 Restore.From.Folder",
-                "RI2003 Restore.ServerImage", "RI2003 Restore.Timeout", "RI2020 Restore.EncryptionSecretName",
-                "RI2020 Restore.Files", "RI2026 Restore.Files",
+                "RI2003 Server.Restore", "RI2003 Server.Restore.Backup", "RI2003 Server.Restore.Files",
+                "RI2003 Server.Restore.From.Folder", "RI2003 Server.Restore.ServerImage",
+                "RI2003 Server.Restore.Timeout", "RI2020 Server.Restore.EncryptionSecretName",
+                "RI2020 Server.Restore.Files", "RI2026 Server.Restore.Files",
             ],
             found.Places().Order());
     }
@@ -152,10 +155,14 @@ public sealed class RestoreTests
         other.From = new RedisBackupTarget.S3 { Bucket = "backups", Folder = "old/main" };
         _ = topology switch
         {
-            "cluster" => new RedisCluster("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
-            "sentinel" => new RedisSentinel("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
+            "cluster" =>
+                new RedisCluster("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
+            "sentinel" =>
+                new RedisSentinel("cache", new() { Server = { Restore = restore }, Backups = backups }, options),
             "standalone" => new RedisStandalone(
-                "cache", new() { Server = { Restore = restore, Config = { ["databases"] = "32" } }, Backups = backups }, options),
+                "cache",
+                new() { Server = { Restore = restore, Config = { ["databases"] = "32" } }, Backups = backups },
+                options),
             _ => (ComponentResource)new TwemproxyPool(
                 "cache",
                 new()

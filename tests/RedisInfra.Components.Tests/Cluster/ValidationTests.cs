@@ -135,8 +135,9 @@ public sealed class ValidationTests
     public void Warn_RiskyShapes_SayWhatIsAtRisk()
     {
         Assert.Equal(
-            ["RI2342 Storage"],
-            Warnings(new RedisClusterArgs { Server = { Storage = new RedisStorage.Ephemeral() }, ReplicasPerShard = 0 }));
+            ["RI2342 Server.Storage"],
+            Warnings(
+                new RedisClusterArgs { Server = { Storage = new RedisStorage.Ephemeral() }, ReplicasPerShard = 0 }));
         Assert.Empty(RedisClusterValidation.Warn("cache", new RedisClusterArgs()));
     }
 

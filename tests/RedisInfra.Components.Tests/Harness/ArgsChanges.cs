@@ -99,7 +99,8 @@ internal static class ArgsChanges
         ["BindingAnnotations"] = args => args.BindingAnnotations.Add("example.org/copy", "shop"),
         ["SystemUsersRevision"] = args => args.SystemUsersRevision = "2",
         ["Server.Config"] = args => args.Server.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
-        ["Server.UnsupportedConfig"] = args => args.Server.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },
+        ["Server.UnsupportedConfig"] = args =>
+            args.Server.UnsupportedConfig = new InputMap<string> { ["search-timeout"] = "1" },
         ["Server.Modules"] = args => args.Server.Modules = [new RedisModule("/modules/a.so")],
         ["Monitoring"] = args => args.Monitoring = new RedisMonitoringArgs(),
         ["Backups"] = args => args.Backups = Backups.ArgsTests.Usual(),

@@ -26,7 +26,7 @@ internal sealed class FakeStack
     private static readonly string[] s_keysOfAPool =
     [
         "shards", "replicasPerShard", "storage", "resources", "maxMemoryPolicy", "maxMemoryPercent", "onRingChange",
-        "allowDataLoss", "config", "unsupportedConfig",
+        "allowDataLoss", "cache", "config", "unsupportedConfig",
     ];
 
     private static readonly IDeserializer s_yaml =

@@ -48,6 +48,7 @@ internal sealed class RecordingMocks : IMocks
         {
             "cluster" => SpecJson.Read<ClusterSpec>(spec).Pods,
             "twemproxy" => SpecJson.Read<PoolSpec>(spec).Pods,
+            "proxies" => [],
             "zookeeper" => SpecJson.Read<EnsembleSpec>(spec).Pods,
             _ => SpecJson.Read<DeclaredSet>(spec).AllPods,
         };
@@ -62,5 +63,10 @@ internal sealed class RecordingMocks : IMocks
         SpecJson.Read<TSpec>(JsonSerializer.SerializeToNode(InputsOf(name)[SpecJson.InputName]));
 
     /// <summary>The inputs of the one resource called <paramref name="name"/>.</summary>
-    public ImmutableDictionary<string, object> InputsOf(string name) => Requests.Single(r => r.Name == name).Inputs;
+    public ImmutableDictionary<string, object> InputsOf(string name) =>
+        Requests.Single(request => request.Name == name && !IsBlock(request)).Inputs;
+
+    /// <summary>A building block may have the name of its workload.</summary>
+    public static bool IsBlock(MockResourceArgs request) =>
+        request.Type is RedisStatefulSet.Token or TwemproxyDeployment.Token or NfsVolume.Token;
 }

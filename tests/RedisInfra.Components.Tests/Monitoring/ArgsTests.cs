@@ -29,7 +29,8 @@ public sealed class ArgsTests
 
     [Fact]
     public void Args_Declared_AreAllTried() => Assert.Equal(
-        typeof(RedisMonitoringArgs).GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+        typeof(RedisMonitoringArgs)
+            .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
             .Select(property => property.Name).Order(StringComparer.Ordinal),
         Changes.Keys.Order(StringComparer.Ordinal));
 

@@ -18,11 +18,14 @@ public sealed class OnChangeTests
     private static readonly Dictionary<string, Action<RedisServerTopologyArgs>> s_inStorage = new()
     {
         ["Server.Storage.Size"] = args => args.Server.Storage = new RedisStorage.Claims { Size = "9Gi" },
-        ["Server.Storage.StorageClass"] = args => args.Server.Storage = new RedisStorage.Claims { StorageClass = "fast" },
+        ["Server.Storage.StorageClass"] = args =>
+            args.Server.Storage = new RedisStorage.Claims { StorageClass = "fast" },
         ["Server.Storage.RetentionPolicy"] = args =>
             args.Server.Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
-        ["Server.Storage.Server"] = args => args.Server.Storage = new RedisStorage.Nfs { Server = "other", Path = s_nfs.Path },
-        ["Server.Storage.Path"] = args => args.Server.Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = "/b" },
+        ["Server.Storage.Server"] = args =>
+            args.Server.Storage = new RedisStorage.Nfs { Server = "other", Path = s_nfs.Path },
+        ["Server.Storage.Path"] = args =>
+            args.Server.Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = "/b" },
         ["Server.Storage.ExportPerMember"] = args => args.Server.Storage =
             new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, ExportPerMember = true },
         ["Server.Storage.MountOptions"] = args => args.Server.Storage =

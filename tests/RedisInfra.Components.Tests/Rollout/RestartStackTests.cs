@@ -86,7 +86,6 @@ public sealed class RestartStackTests
     [InlineData("standalone", "")]
     [InlineData("twemproxy", "")]
     [InlineData("cluster", "replicasPerShard: 0")]
-    [InlineData("zookeeper", "servers: 1")]
     public async Task Up_OnlyCopyIsInItsPod_IsRefusedUnlessItIsACache(string topology, string settings)
     {
         const string AsCache = $"{Restart}, cache: true";
@@ -96,6 +95,16 @@ public sealed class RestartStackTests
 
         (await stack.PreviewAsync(AsCache)).Says("[effect: data-loss]", "must restart");
         (await stack.UpAsync(AsCache)).Says("restarted");
+    }
+
+    [Fact]
+    public async Task Up_OnlyCopyOfTheZnodesIsInItsPod_NeedsConsent()
+    {
+        var stack = await DeployAsync("zookeeper", $"{Ephemeral}, servers: 1");
+
+        var consent = ConsentIn(await stack.RefusesAsync(Restart, "RI4801 "));
+
+        (await stack.UpAsync($"{Restart}, {consent}")).Says("restarted");
     }
 
     [Fact]

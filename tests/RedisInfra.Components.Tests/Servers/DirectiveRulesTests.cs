@@ -49,11 +49,13 @@ public sealed class DirectiveRulesTests
     {
         foreach (var topology in s_topologies)
         {
-            var inConfig = Assert.Single(await CheckAsync(topology, new() { Server = { Config = { [name] = value } } }));
-            var inOther = Assert.Single(await CheckAsync(topology, new() { Server = { UnsupportedConfig = { [name] = value } } }));
+            var inConfig =
+                Assert.Single(await CheckAsync(topology, new() { Server = { Config = { [name] = value } } }));
+            var inOther = Assert.Single(
+                await CheckAsync(topology, new() { Server = { UnsupportedConfig = { [name] = value } } }));
 
             Assert.DoesNotContain("UnsupportedConfig", $"{inConfig}");
-            Assert.StartsWith("UnsupportedConfig", inOther.Argument);
+            Assert.StartsWith("Server.UnsupportedConfig", inOther.Argument);
         }
     }
 
@@ -80,15 +82,16 @@ public sealed class DirectiveRulesTests
     [Theory]
     [InlineData("maxclient", "1", "Did you mean \"maxclients\"?")]
     [InlineData("maxmemory-polcy", "noeviction", "Did you mean \"maxmemory-policy\"?")]
-    [InlineData("search-timeout", "500", "move it to `UnsupportedConfig`")]
-    [InlineData("search.reader-threads", "2", "move it to `UnsupportedConfig`")]
-    [InlineData("repl-diskless-load", "swapdb", "move it to `UnsupportedConfig`")]
+    [InlineData("search-timeout", "500", "move it to `Server.UnsupportedConfig`")]
+    [InlineData("search.reader-threads", "2", "move it to `Server.UnsupportedConfig`")]
+    [InlineData("repl-diskless-load", "swapdb", "move it to `Server.UnsupportedConfig`")]
     public async Task Check_UnknownDirective_NeedsUnsupportedConfig(string name, string value, string advice)
     {
         var found = await CheckAsync(BackupTopology.Sentinel, new() { Server = { Config = { [name] = value } } });
 
         Assert.Contains(advice, Assert.Single(found).Remedy);
-        Assert.Empty(await CheckAsync(BackupTopology.Sentinel, new() { Server = { UnsupportedConfig = { [name] = value } } }));
+        Assert.Empty(
+            await CheckAsync(BackupTopology.Sentinel, new() { Server = { UnsupportedConfig = { [name] = value } } }));
     }
 
     [Fact]
@@ -105,7 +108,7 @@ public sealed class DirectiveRulesTests
 
         var found = await CheckAsync(BackupTopology.Standalone, args);
 
-        Assert.Equal(["Config", "UnsupportedConfig"], found.Select(finding => finding.Argument));
+        Assert.Equal(["Server.Config", "Server.UnsupportedConfig"], found.Select(finding => finding.Argument));
     }
 
     [Theory]
@@ -113,7 +116,7 @@ public sealed class DirectiveRulesTests
     [InlineData("rename-command", "`DefaultUser`")]
     [InlineData("tls-port", "`Tls`")]
     [InlineData("bind", "`Clients`")]
-    [InlineData("dir", "`Storage`")]
+    [InlineData("dir", "`Server.Storage`")]
     public void Find_DirectiveWithASubstitute_NamesTheSubstitute(string directive, string substitute) =>
         Assert.Contains(substitute, RefusedDirectives.Find(directive, BackupTopology.Standalone)?.Fix);
 
@@ -126,7 +129,8 @@ public sealed class DirectiveRulesTests
         foreach (var (name, value) in swept)
         {
             var inSet = await CheckAsync(BackupTopology.Sentinel, new() { Server = { Config = { [name] = value } } });
-            var inCluster = await CheckAsync(BackupTopology.Cluster, new() { Server = { Config = { [name] = value } } });
+            var inCluster =
+                await CheckAsync(BackupTopology.Cluster, new() { Server = { Config = { [name] = value } } });
             Assert.True(inSet.Count == 0 || inCluster.Count == 0, name);
         }
     }

@@ -15,14 +15,16 @@ public sealed class SecurityWarningsTests
         ["RI2390", "RI2391", "RI2393", "RI2391"],
         [
             .. await CodesAsync(new() { Server = { Config = { ["Enable-Debug-Command"] = "local" } } }),
-            .. await CodesAsync(new() { NetworkPolicy = false, Server = { Config = { ["enable-module-command"] = "no" } } }),
+            .. await CodesAsync(
+                new() { NetworkPolicy = false, Server = { Config = { ["enable-module-command"] = "no" } } }),
             .. await CodesAsync(new() { Tls = new() { Issuer = "all", IssuerKind = "ClusterIssuer" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
         ]);
 
     [Fact]
     public async Task Warnings_ProtectionIsOffInUnsupportedConfig_AreReportedToo() =>
-        Assert.Equal(["RI2390"], await CodesAsync(new() { Server = { UnsupportedConfig = { ["enable-module-command"] = "yes" } } }));
+        Assert.Equal(["RI2390"], await CodesAsync(
+            new() { Server = { UnsupportedConfig = { ["enable-module-command"] = "yes" } } }));
 
     [Fact]
     public async Task Warnings_VulnerableImages_NameEachArgumentOnce()

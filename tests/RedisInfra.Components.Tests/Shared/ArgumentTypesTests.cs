@@ -77,7 +77,7 @@ public sealed class ArgumentTypesTests
 
         var names = run.Mocks.Requests.Select(request => request.Name).ToList();
         Assert.Contains("cache-takeover", names);
-        Assert.Contains("cache-backup-export-claim", names);
+        Assert.Contains("cache-backup-export-pvc", names);
 
         static void Declare()
         {

@@ -64,14 +64,17 @@ public sealed class DeclaredObjectsTests
 
     private static void Cluster(string name) => _ = new RedisCluster(name, new RedisClusterArgs
     {
-        Server = { Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, ExportPerMember = true } },
+        Server =
+        {
+            Storage = new RedisStorage.Nfs { Server = s_nfs.Server, Path = s_nfs.Path, ExportPerMember = true },
+        },
     });
 
     private static void Standalone(string name, string space = "default") =>
         _ = new RedisStandalone(name, new RedisStandaloneArgs { Namespace = space, Server = { Storage = s_nfs } });
 
     private static void Watched(string name, string space) => _ = new RedisStandalone(
-        name, new RedisStandaloneArgs { Namespace = space, Monitoring = new RedisMonitoringArgs { Namespace = "watch" } });
+        name, new RedisStandaloneArgs { Namespace = space, Monitoring = new() { Namespace = "watch" } });
 
     private static void Pool(string name) => _ = new TwemproxyPool(name, new TwemproxyPoolArgs
     {

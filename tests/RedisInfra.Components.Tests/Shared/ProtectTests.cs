@@ -13,7 +13,7 @@ public sealed class ProtectTests
     [InlineData("sentinel", "drain last-check rollout")]
     [InlineData("zookeeper", "drain last-check rollout")]
     [InlineData("standalone", "last-check rollout server volumes")]
-    [InlineData("twemproxy", "a-drain a-rollout a-topology b-drain b-topology last-check")]
+    [InlineData("twemproxy", "a a-drain a-rollout a-topology b-drain b-topology last-check proxy")]
     public async Task Children_AnyTopology_OnlyThoseInheritThatGuardData(string topology, string roles)
     {
         var children = await ChildrenAsync(options => MonitoredTopologies.Declare(topology, new(), new(), options));
@@ -33,7 +33,7 @@ public sealed class ProtectTests
 
     private static IEnumerable<string> Heirs(List<ResourceTransformationArgs> children) => children
         .Where(child => child.Options is { Protect: not false, Parent: { } parent }
-            && parent.GetResourceName() == "cache")
+            && (parent.GetResourceName() == "cache" || parent is RedisStatefulSet or TwemproxyDeployment))
         .Select(child => child.Resource.GetResourceName()).Order(StringComparer.Ordinal);
 
     internal static async Task<List<ResourceTransformationArgs>> ChildrenAsync(

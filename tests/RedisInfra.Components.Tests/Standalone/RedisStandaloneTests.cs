@@ -17,11 +17,11 @@ public sealed class RedisStandaloneTests
         args.Workload = workload;
         var run = await ServerRun.OfAsync(args);
 
-        var volume = ServerRun.SpecOf(run, "volume");
+        var volume = ServerRun.SpecOf(run, "nfs-pv");
         Assert.Equal("cache-data", ServerRun.Map(volume["claimRef"])["name"]);
         Assert.Equal("default", ServerRun.Map(volume["claimRef"])["namespace"]);
         Assert.Equal("Retain", volume["persistentVolumeReclaimPolicy"]);
-        Assert.Equal(ServerRun.NameOf(run, "volume"), ServerRun.SpecOf(run, "claim")["volumeName"]);
+        Assert.Equal(ServerRun.NameOf(run, "nfs-pv"), ServerRun.SpecOf(run, "nfs-pvc")["volumeName"]);
         var pod = ServerRun.PodOf(run);
         var mount = ServerRun.List(ServerRun.List(pod["containers"]).Single()["volumeMounts"])
             .Single(m => (string)m["name"]! == "data");
@@ -88,7 +88,8 @@ public sealed class RedisStandaloneTests
     [InlineData(RedisRetentionPolicy.Delete, "delete")]
     public async Task Claim_OnDelete_IsKeptOrGoes(RedisRetentionPolicy onDelete, string policy)
     {
-        var run = await ServerRun.OfAsync(new() { Server = { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } } });
+        var run = await ServerRun.OfAsync(
+            new() { Server = { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } } });
 
         Assert.Equal(policy, ServerRun.Map(run.Mocks.InputsOf("cache-volumes")["kubernetes"])["claimPolicy"]);
     }

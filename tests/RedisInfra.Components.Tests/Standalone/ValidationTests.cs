@@ -83,7 +83,8 @@ public sealed class ValidationTests
         Snapshots.CheckText("standalone-warnings", string.Join('\n', found));
         Assert.Empty(Warnings(new()));
         Assert.Empty(Warnings(Variants.Scenario()));
-        Assert.Empty(Warnings(new() { Server = { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None } }));
+        Assert.Empty(Warnings(
+            new() { Server = { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None } }));
     }
 
     [Fact]

@@ -42,11 +42,14 @@ public sealed class ArgsTests
         ["Pool.Server.MaxMemoryPercent"] = args => args.Pools[0].Server.MaxMemoryPercent = 50,
         ["Pool.Server.Cache"] = args => args.Pools[0].Server.Cache = true,
         ["Pool.Server.AllowDataLoss"] = args => args.Pools[0].Server.AllowDataLoss = ["change-0123abcd"],
-        ["Pool.Server.MaxMemoryPolicy"] = args => args.Pools[0].Server.MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
+        ["Pool.Server.MaxMemoryPolicy"] = args =>
+            args.Pools[0].Server.MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
         ["Pool.Server.Restore"] = args => args.Pools[0].Server.Restore = Backups.RestoreTests.Usual(),
         ["Pool.Server.Modules"] = args => args.Pools[0].Server.Modules = [new RedisModule("/modules/a.so")],
-        ["Pool.Server.Config"] = args => args.Pools[0].Server.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
-        ["Pool.Server.UnsupportedConfig"] = args => args.Pools[0].Server.UnsupportedConfig = new() { ["search-timeout"] = "1" },
+        ["Pool.Server.Config"] = args =>
+            args.Pools[0].Server.Config = new InputMap<string> { ["slowlog-max-len"] = "1" },
+        ["Pool.Server.UnsupportedConfig"] = args =>
+            args.Pools[0].Server.UnsupportedConfig = new() { ["search-timeout"] = "1" },
         ["Proxy.Replicas"] = args => args.Proxy.Replicas = 3,
         ["Proxy.Image"] = args => args.Proxy.Image = "twemproxy:1",
         ["Proxy.MbufBytes"] = args => args.Proxy.MbufBytes = 512,

@@ -116,10 +116,10 @@ public sealed class SlipTests
         var mount = ProxyRun.List(ProxyRun.List(pod["containers"]).Single()["volumeMounts"])
             .Single(m => (string)m["name"]! == "data");
         Assert.Equal("$(POD_NAME)", mount["subPathExpr"]);
-        var volume = ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-volume")["spec"]);
+        var volume = ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-nfs-pv")["spec"]);
         Assert.Equal("cache-alpha-data", ProxyRun.Map(volume["claimRef"])["name"]);
-        var claim = ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-claim")["spec"]);
-        Assert.Equal(ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-volume")["metadata"])["name"], claim["volumeName"]);
+        var claim = ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-nfs-pvc")["spec"]);
+        Assert.Equal(ProxyRun.Map(run.Mocks.InputsOf("cache-alpha-nfs-pv")["metadata"])["name"], claim["volumeName"]);
         Assert.False(ProxyRun.Map(run.Mocks.InputsOf("cache-alpha")["spec"]).Contains("volumeClaimTemplates"));
     }
 

@@ -40,7 +40,7 @@ public sealed class ValidationTests
 
         Assert.Contains("RI2003 TwemproxyPool \"cache\": Namespace: ", failure.ToString());
         Assert.DoesNotContain("too-short-pass", failure.ToString());
-        Assert.DoesNotContain(mocks.Requests, request => request.Type != TwemproxyPool.Token);
+        Assert.Equal(TwemproxyPool.Token, Assert.Single(mocks.Requests, sent => !RecordingMocks.IsBlock(sent)).Type);
     }
 
     [Fact]

@@ -69,10 +69,7 @@ internal static class Variants
                 {
                     Storage = new RedisStorage.Claims { Size = "20Gi", StorageClass = "fast" },
                     Persistence = new RedisPersistence { AppendOnly = RedisAofSync.Always, Snapshots = false },
-                    Resources = new RedisResourcesArgs
-                    {
-                        Memory = "2Gi", Cpu = "500m", CpuLimit = "2",
-                    },
+                    Resources = new RedisResourcesArgs { Memory = "2Gi", Cpu = "500m", CpuLimit = "2" },
                     MaxMemoryPercent = 50,
                     Config = { ["slowlog-max-len"] = "256" },
                 },

@@ -175,6 +175,20 @@ public sealed class PodDeletionTests
         Assert.Equal("0-99", $"{Reported("cluster_enabled:1", nodes: self).Slots}");
     }
 
+    [Theory]
+    [InlineData("empty master", null)]
+    [InlineData("master", "the keys of a-1")]
+    [InlineData("loading", "the keys of a-1")]
+    [InlineData("stopped", "the keys of a-1")]
+    [InlineData("silent", "the keys of a-1")]
+    [InlineData(null, "the keys of a-1")]
+    public void LossWithoutMove_OnlyAServerThatSaysItIsEmpty_LeavesWithoutConsent(string? server, string? loss)
+    {
+        PodData[] pods = server is null ? [] : [new("a-1", IsEphemeral: false, WasReady: true, s_servers[server])];
+
+        Assert.Equal(loss, PodDeletion.LossWithoutMove("a", ["a-1"], pods)?.Loss);
+    }
+
     private static RedisServer Reported(string fields, bool saves = false, string nodes = "") =>
         Assert.IsType<RedisServer>(From(new($"role:master\r\n{fields}", nodes, saves, 16)));
 

@@ -37,7 +37,7 @@ public sealed class ComponentFactoryTests : IMocks
     {
         var response = await ConstructAsync("RedisCluster", Inputs("""
             {
-              "namespace": "?", "storage": { "claims": { "size": "?" } }, "kubernetes": { "kubeconfig": "?" },
+              "namespace": "?", "storage": { "claims": { "size": "?" } },
               "users": [{ "name": "app", "rules": "~* +@read", "password": "?" }],
               "pod": {
                 "labels": { "a": "b", "c": "?" }, "pullSecrets": ["?"],

@@ -13,10 +13,13 @@ public sealed class PackageSchemaTests
     private static JsonObject Resources => s_schema["resources"]!.AsObject();
 
     [Fact]
-    public void Resources_AreTheFiveComponents()
+    public void Resources_AreTheTopologiesAndTheBuildingBlocks()
     {
         Assert.Equal(
-            ["RedisCluster", "RedisSentinel", "RedisStandalone", "TwemproxyPool", "ZookeeperEnsemble"],
+            [
+                "NfsVolume", "RedisCluster", "RedisSentinel", "RedisStandalone", "RedisStatefulSet",
+                "TwemproxyDeployment", "TwemproxyPool", "ZookeeperEnsemble",
+            ],
             Resources.Select(resource => resource.Key["redisinfra:index:".Length..]).Order());
         Assert.All(Resources, resource => Assert.True((bool)resource.Value!["isComponent"]!));
     }
@@ -61,7 +64,7 @@ public sealed class PackageSchemaTests
     [InlineData("RedisCluster", "shards", """{"type":"integer","plain":true}""")]
     [InlineData("RedisCluster", "password", """{"type":"string","secret":true}""")]
     [InlineData("RedisCluster", "storage.claims.size", """{"type":"string"}""")]
-    [InlineData("RedisCluster", "kubernetes.kubeconfig", """{"type":"string"}""")]
+    [InlineData("NfsVolume", "server", """{"type":"string"}""")]
     [InlineData("RedisCluster", "pod.pullSecrets", """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("RedisSentinel", "readService.annotations",
         """{"type":"object","additionalProperties":{"type":"string"}}""")]

@@ -44,9 +44,13 @@ internal static class FlushNotes
         var text = Amounts.Clauses(flushes.Reverse().Select(Describe), Amounts.MaxNamed);
         var displaced = flushes.Sum(flush => flush.Displaced);
         var givenUp = displaced == 0 ? "" : $" Given up for later flushes: {Amounts.Count(displaced, "AOF")}.";
+        var remedy = name is null
+            ? "If that was an accident, copy the kept AOF soon: see "
+                + Docs.Link("docs/reference/building-blocks.md#undo-a-flush")
+            : $"{advice}: redisinfra restore {name} --before-flush";
         return Finding.About(
             member.Pod, HealthLevel.Ok, SharedErrors.Flushed, $"{char.ToUpperInvariant(text[0])}{text[1..]}.{givenUp}",
-            remedy: $"{advice}: redisinfra restore {name} --before-flush");
+            remedy: remedy);
     }
 
     private static string Describe(NotedFlush flush) =>

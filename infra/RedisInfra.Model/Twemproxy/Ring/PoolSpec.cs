@@ -11,7 +11,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <param name="Hash">The hash for keys.</param>
 /// <param name="Distribution">The way in which a hash chooses a shard.</param>
 /// <param name="OnChange">What happens if keys would belong to other shards.</param>
-/// <param name="Proxies">The label selector of the proxies' pods.</param>
+/// <param name="Proxies">The label selector of the proxies' pods; empty for a RedisStatefulSet of its own.</param>
 public sealed record PoolSpec(
     string Name, ImmutableArray<RingServer> Shards, RingHash Hash, RingDistribution Distribution,
     RingChangePolicy OnChange, string Proxies) : ITopologySpec<PoolSpec>
@@ -36,7 +36,12 @@ public sealed record PoolSpec(
     };
 
     /// <inheritdoc/>
-    public string Where => $"pool \"{Name}\"";
+    public string Where => HasProxies ? $"pool \"{Name}\"" : $"servers \"{Name}\"";
+
+    /// <summary>
+    /// Without proxies, only the clients know where a key belongs. No ring is stored, and no key moves.
+    /// </summary>
+    public bool HasProxies => Proxies.Length > 0;
 
     /// <inheritdoc/>
     public IEnumerable<string> Pods => Shards.Select(shard => shard.Name);

@@ -15,7 +15,9 @@ internal interface IMonitor
     /// <summary>Reads a resource that exists already and isn't managed here: <c>Get</c>, <c>options.Id</c>.</summary>
     Task<RegisterResponse> ReadResourceAsync(RegisterRequest request, string id);
 
-    /// <summary>The result of <see cref="GetResource"/>, which has a registered resource's outputs in "state".</summary>
+    /// <summary>
+    /// The result of <see cref="GetResource"/>, which has a registered resource's outputs in "state".
+    /// </summary>
     Task<ImmutableDictionary<string, PropertyValue>> GetResourceAsync(string urn) => throw new NotSupportedException();
 
     Task RegisterResourceOutputsAsync(string urn, ImmutableDictionary<string, PropertyValue> outputs);

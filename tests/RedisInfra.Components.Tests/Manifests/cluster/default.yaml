@@ -344,7 +344,7 @@ spec:
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
-  claims: [{argument: Storage.StorageClass}]
+  claims: [{argument: Server.Storage.StorageClass}]
   clusterDomain: cluster.local
   images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims}
@@ -584,7 +584,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
@@ -743,7 +743,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
@@ -902,7 +902,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}

@@ -140,7 +140,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-proxy-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
 ---
 # Drain cache-drain
 kind: sentinel
@@ -632,7 +632,7 @@ spec:
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
-  claims: [{argument: Storage.StorageClass}]
+  claims: [{argument: Server.Storage.StorageClass}]
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}
@@ -896,7 +896,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: assignment, secret: {secretName: cache-folders}}
@@ -1019,7 +1019,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-sentinel-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - name: access

@@ -213,7 +213,7 @@ version: (digest)
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
-  claims: [{argument: Storage.StorageClass}]
+  claims: [{argument: Server.Storage.StorageClass}]
   images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
   isNamespaceDeclared: false
@@ -404,7 +404,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: assignment, secret: {secretName: cache-folders}}
       - {name: data, persistentVolumeClaim: {claimName: cache-data}}

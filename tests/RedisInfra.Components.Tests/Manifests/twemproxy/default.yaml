@@ -167,7 +167,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-proxy-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - name: access
         secret:
@@ -445,7 +445,7 @@ version: (digest)
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
-  claims: [{argument: 'Pools["main"].Storage.StorageClass'}]
+  claims: [{argument: 'Pools["main"].Server.Storage.StorageClass'}]
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}
@@ -485,6 +485,9 @@ spec:
 ---
 # RandomPassword cache-own-random
 {length: 32, special: false}
+---
+# RedisStatefulSet cache-main
+{}
 ---
 # Rollout cache-main-rollout
 allowsLoss: false
@@ -676,7 +679,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-main-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: assignment, secret: {secretName: cache-main-folders}}
       - name: access
@@ -732,6 +735,9 @@ spec:
   - {name: cache-main-2, host: cache-main-2.cache-shards, port: 6379, weight: 1}
 username: redisinfra-provider
 workloads: {cache-main: (digest)}
+---
+# TwemproxyDeployment cache-proxy
+{}
 ---
 # Volumes cache-main-volumes
 kubernetes: {namespace: default, deployment: cache, group: cache-main}

@@ -362,7 +362,7 @@ spec:
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: zk-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}
-      - {name: tmp, emptyDir: {sizeLimit: 16Mi}}
+      - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
       - {name: agent, secret: {defaultMode: 292, secretName: zk-agent}}
       - {name: set, secret: {secretName: zk-ensemble}}
       - {name: founded, secret: {optional: true, secretName: zk-founded}}

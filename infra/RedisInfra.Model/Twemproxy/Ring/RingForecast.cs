@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Ring;
 
-namespace RedisInfra.Provider.Twemproxy;
+namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>The differences between two rings, and the share of the keys that changes its shard.</summary>
-internal static class RingForecast
+public static class RingForecast
 {
     /// <summary>The differences in words; empty when every key stays where it is.</summary>
     public static ImmutableArray<string> Differences(RingPool old, RingPool desired)
@@ -30,9 +29,9 @@ internal static class RingForecast
         var newNames = desired.Servers.Select(server => server.Name);
         var reweighted = desired.Servers
             .Where(server => before.TryGetValue(server.Name, out var weight) && weight != server.Weight);
-        Add(differences, "new", newNames.Where(name => !before.ContainsKey(name)));
-        Add(differences, "gone", oldNames.Where(name => !after.ContainsKey(name)));
-        Add(differences, "of another weight", reweighted.Select(server => server.Name));
+        differences.AddRange(Describe("new", newNames.Where(name => !before.ContainsKey(name))));
+        differences.AddRange(Describe("gone", oldNames.Where(name => !after.ContainsKey(name))));
+        differences.AddRange(Describe("of another weight", reweighted.Select(server => server.Name)));
         // The order of servers doesn't matter: nutcracker sorts them by their names.
         return differences.ToImmutable();
     }
@@ -41,27 +40,28 @@ internal static class RingForecast
     /// The percentage of hashes that belong to another shard in the new ring; for keys it is about the same. Between
     /// two rings that have nothing in common, a key keeps its shard only by chance.
     /// </summary>
-    public static int Percent(RingPool old, RingPool desired)
+    /// <param name="identityOf">Says what makes two entries the same server.</param>
+    public static int Percent(RingPool old, RingPool desired, Func<RingServer, string> identityOf)
     {
         var before = new KeyRing(old);
         var after = new KeyRing(desired);
         var stays = RingShares.Compute(before, after)
-            .Where(share => before.Servers[share.Old].Name == after.Servers[share.Desired].Name)
+            .Where(share => identityOf(before.Servers[share.Old]) == identityOf(after.Servers[share.Desired]))
             .Sum(share => share.Part);
         return (int)Math.Round(100 * (1 - stays), MidpointRounding.AwayFromZero);
     }
 
     /// <summary>The share of the keys that change their shard, as in "about 33 % of its keys".</summary>
-    public static string Share(RingPool old, RingPool desired) =>
-        string.Create(CultureInfo.InvariantCulture, $"about {Percent(old, desired)} % of its keys");
+    public static string Share(RingPool old, RingPool desired) => string.Create(
+        CultureInfo.InvariantCulture, $"about {Percent(old, desired, server => server.Name)} % of its keys");
 
     private static Dictionary<string, int> Weights(RingPool ring) =>
         ring.Servers.DistinctBy(server => server.Name).ToDictionary(server => server.Name, server => server.Weight);
 
-    private static void Add(ImmutableArray<string>.Builder differences, string what, IEnumerable<string> names)
+    /// <summary>A clause about these servers; nothing if there are none.</summary>
+    internal static IEnumerable<string> Describe(string what, IEnumerable<string> names)
     {
         var shards = names.ToList();
-        if (shards.Count > 0)
-            differences.Add($"{Amounts.List(shards)} {(shards.Count == 1 ? "is" : "are")} {what}");
+        return shards.Count == 0 ? [] : [$"{Amounts.List(shards)} {(shards.Count == 1 ? "is" : "are")} {what}"];
     }
 }

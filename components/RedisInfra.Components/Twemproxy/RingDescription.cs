@@ -1,26 +1,14 @@
 using System.Collections.Immutable;
-using Pulumi;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
 
-/// <summary>Creates the arguments of the resources that manage a ring.</summary>
-internal static class RingActions
+/// <summary>Describes a pool to the provider.</summary>
+internal static class RingDescription
 {
-    public static TopologyArgs Args(TwemproxyScope scope, RingLayout ring)
-    {
-        // Shards with replicas manage their own PVCs.
-        var data = ring.HasReplicas ? null : ring.Data;
-        var pool = ring.Args;
-        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), data, group: ring.WorkloadName);
-        args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
-        args.AllowDataLoss = Inputs.Optional(pool.Server.AllowedLosses);
-        return args;
-    }
-
-    private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)
+    public static PoolSpec Of(TwemproxyScope scope, RingLayout ring)
     {
         var pool = ring.Args;
         var hash = NutcrackerNames.ToModel(pool.Hash);

@@ -1,0 +1,4 @@
+config:
+  sessions:nfsServer: nfs.example
+  sessions:nfsPath: /export/redis
+  sessions:proxyImage: registry.example/twemproxy:0.5
