@@ -71,10 +71,10 @@ public sealed class LargeKeyRestoreTests : BackupTest
         pod.RestoreInto(desired, s_request with { MemoryLimit = 40 * Mebibyte });
         await pod.FailsAsync(
             RestoreCommand,
-            "RI7070 .* key album .*resources.memory.*RI7070 .* album .*proto-max-bulk-len to at least 17mb");
+            "RI7070 .* key “album” .*resources.memory.*RI7070 .* “album” .*proto-max-bulk-len to at least 17mb");
         await desired.SendAsync(0, "CONFIG SET proto-max-bulk-len 17mb");
         pod.RestoreInto(desired, s_request);
-        await pod.FailsAsync(RestoreCommand, "RI7070 .* album .*client-query-buffer-limit to at least 17mb");
+        await pod.FailsAsync(RestoreCommand, "RI7070 .* “album” .*client-query-buffer-limit to at least 17mb");
         Assert.Equal(["[]"], await SampleData.DigestAsync(desired));
         await desired.SendAsync(0, "CONFIG SET client-query-buffer-limit 17mb");
         await pod.SucceedsAsync(RestoreCommand);
@@ -97,7 +97,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
         var scope = new RestoreScope { Shards = [0] };
         pod.RestoreInto(servers, s_request with { MaxMemory = 40 * Mebibyte, Policy = "allkeys-lru", Scope = scope });
 
-        await pod.FailsAsync(RestoreCommand, "RI7018 .* key album .* would evict .*allowDataLoss.*RI7061");
+        await pod.FailsAsync(RestoreCommand, "RI7018 .* key “album” .* would evict .*allowDataLoss.*RI7061");
 
         Assert.Equal(2000, (await servers.InfoAsync(0)).KeyCount);
     }
@@ -114,9 +114,9 @@ public sealed class LargeKeyRestoreTests : BackupTest
         await servers.SendAsync(0, "FLUSHALL SYNC");
         pod.Declared = new() { Backup = RestoreRequest.Latest, MaxMemory = 10 * Mebibyte };
 
-        await pod.FailsAsync(TestCommand, "RI7070 .* album .*maxmemory has no room");
+        await pod.FailsAsync(TestCommand, "RI7070 .* “album” .*maxmemory has no room");
         pod.RestoreInto(servers, pod.Declared);
-        await pod.FailsAsync(RestoreCommand, "RI7070 .* album .*maxmemory has no room");
+        await pod.FailsAsync(RestoreCommand, "RI7070 .* “album” .*maxmemory has no room");
     }
 
     [Fact]

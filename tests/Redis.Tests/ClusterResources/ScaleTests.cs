@@ -177,7 +177,7 @@ public sealed partial class ScaleTests : IAsyncLifetime
         // A sample wouldn't find the large key among the others.
         await SendAsync(shard: 3, "EVAL", "for i = 1, 5000 do redis.call('SET', KEYS[1] .. i, 1) end", "1", "{a}");
         await SendAsync(shard: 3, "SETRANGE", "{a}big", "5000000", "x");
-        Assert.Matches("RI3217 .*key {a}big at cache-3-0 takes", await RefusalAsync());
+        Assert.Matches("RI3217 .*key “{a}big” at cache-3-0 takes", await RefusalAsync());
 
         Task SendAsync(int shard, params string[] command) => nodes.ExecuteAsync(
             _servers.Members.First(member => member.Shard == shard), [RespCommand.Create(command)], _deadline.Token);

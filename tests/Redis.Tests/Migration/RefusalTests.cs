@@ -83,7 +83,7 @@ public sealed class RefusalTests : IAsyncLifetime
         await _cluster.SendAsync(_cluster.Master(0), "CONFIG", "SET", "maxmemory", "128mb");
         var request = _cluster.Out with { Desired = _cluster.Desired(4).WithWeights([0, 1, 1, 1]) };
 
-        Assert.Contains("key {06S}big at cache-0-0 takes", await RefusedAsync("RI3217", request));
+        Assert.Contains("key “{06S}big” at cache-0-0 takes", await RefusedAsync("RI3217", request));
     }
 
     [Fact]

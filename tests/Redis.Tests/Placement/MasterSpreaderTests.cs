@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
@@ -69,7 +70,10 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
         await PlanAsync();
         var master = _pods.Of(0, 0);
         var request = new AgentCall.SwitchOver(await _pods.CliAsync(_pods.Of(0, 1), "CLUSTER", "MYID"));
-        await master.SendAsync(_pods.Deadline, RespCommand.Create("CLIENT", "SETNAME", $"{HoldingClients.RunPrefix}1"));
+        await master.SendAsync(
+            _pods.Deadline,
+            RespCommand.Create("AUTH", SystemUser.Admin.Name, AccessFiles.PasswordOf(SystemUser.Admin)),
+            RespCommand.Create("CLIENT", "SETNAME", $"{HoldingClients.RunPrefix}1"));
 
         var refusal = await master.CallAsync(request, _pods.Deadline);
         await Switchovers().RunAsync("cache-0-0", request with { HasLock = true }, _pods.Deadline);

@@ -135,7 +135,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         var refusal = Assert.Single((await ReviewAsync(Large)).Refusals);
 
         Assert.Equal("RI3217", refusal.Code);
-        Assert.Contains($"key {keys[0]} at cache-0 takes", refusal.Text);
+        Assert.Contains($"key “{keys[0]}” at cache-0 takes", refusal.Text);
     }
 
     private static Consent ConsentIn(string message) =>

@@ -41,8 +41,10 @@ public sealed class ClientPreviewTests : TakeoverFixture
         Assert.Empty(harmless.SwitchRefusals);
         Assert.Empty(harmless.Unchecked);
         Assert.DoesNotMatch("has run|EVALSHA", string.Concat(harmless.Warnings));
-        Assert.Contains("127.0.0.9 can't run MONITOR without a password", Assert.Single(harmful.SwitchRefusals).Text);
-        Assert.Matches("use EVALSHA.*has run SAVE, which.*such as CONFIG GET", string.Concat(harmful.Warnings));
+        Assert.Contains(
+            "127.0.0.9 can't run MONITOR with the rules of the user default",
+            Assert.Single(harmful.SwitchRefusals).Text);
+        Assert.Matches("use EVALSHA.*has run SAVE, which.*can't run CONFIG here", string.Concat(harmful.Warnings));
     }
 
     [Fact]
@@ -61,7 +63,7 @@ public sealed class ClientPreviewTests : TakeoverFixture
         var plan = await PlanAsync(scene);
 
         Assert.EndsWith(
-            ": 127.0.0.9 can't run INCR with the declared rules of the user app.", Assert.Single(plan.Refusals).Text);
+            ": 127.0.0.9 can't run INCR with the rules of the user app.", Assert.Single(plan.Refusals).Text);
     }
 
     [Fact]
