@@ -46,8 +46,15 @@ public sealed class BuildingBlocksJourney(Journey.State state) : Journey(state)
     {
         Directory.CreateDirectory(Project.NfsFolder).UnixFileMode = (UnixFileMode)0b111_111_111;
         var examples = Path.Combine(Repository.Root, "examples");
+        // The test's client runs outside of Kubernetes, so the proxies must admit it.
+        const string Ring = "Ring =";
+        const string Clients = """Clients = { new() { Cidr = "10.250.0.0/24" } }""";
         foreach (var file in (string[])["Program.cs", "building-blocks.csproj"])
-            File.Copy(Path.Combine(examples, "building-blocks", file), Path.Combine(Project.Folder, file));
+        {
+            var text = await File.ReadAllTextAsync(Path.Combine(examples, "building-blocks", file));
+            await File.WriteAllTextAsync(Path.Combine(Project.Folder, file), text.Replace(Ring, $"{Clients}, {Ring}"));
+        }
+
         await File.WriteAllTextAsync(
             Path.Combine(Project.Folder, "Directory.Build.targets"),
             $"""<Project><Import Project="{examples}/Directory.Build.targets" /></Project>""");

@@ -35,10 +35,10 @@ public sealed class ForeignServersTests : ProjectFixture
         (await Project.RunAsync("up", "--yes")).Succeeded();
 
         await using var rolled = await Project.ConnectAsync("cache", 22121);
-        await rolled.WriteAsync("more", Keys, Poll.Healing);
+        await rolled.WriteAsync("key", Keys, Poll.Healing);
         var keysOfThird = await Project.KubectlAsync(
             "exec", "plain-2", "--", "redis-cli", "--no-auth-warning", "-a", Password, "DBSIZE");
-        Assert.InRange(int.Parse(keysOfThird), 1, Keys - 1);
+        Assert.Equal(190, int.Parse(keysOfThird)); // Similar keys lie close together on this ring.
         (await Project.RunAsync("status")).Succeeded();
     }
 
@@ -54,6 +54,7 @@ public sealed class ForeignServersTests : ProjectFixture
         {
             Servers = servers,
             Password = Password,
+            Clients = { new() { Cidr = "10.250.0.0/24" } },
             AllowDataLoss = [.. words[2..]],
             Proxy = { Image = Lab.TwemproxyImage, Resources = { Cpu = "20m" } },
         };
