@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;
 
@@ -27,12 +29,17 @@ internal static class NfsExport
             Metadata = scope.Meta(name, ns: null, Inputs.Map(pair.VolumeLabels)),
             Spec = VolumeSpec(nfs, scope.Namespace, pair),
         };
-        var volume = new PersistentVolume($"{resourceName}-pv", volumeArgs, optionsAfter([]));
+        var volumeOptions = optionsAfter([]);
+        if (!pair.IsChecked)
+            volumeOptions.IgnoreChanges.AddRange(["metadata.name", "spec.nfs", "spec.claimRef"]);
+        var volume = new PersistentVolume($"{resourceName}-pv", volumeArgs, volumeOptions);
 
         // With an empty class, the provisioner of the default class ignores the PVC.
         var spec = VolumeBuilder.PvcSpec(AccessMode, nfs.Size, "");
         spec.VolumeName = name;
         var options = optionsAfter([volume]);
+        if (!pair.IsChecked)
+            options.DependsOn.AddRange(Refusal.ThrowOnce(RefuseReplacementAsync(scope, name, volume)));
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.
         options.IgnoreChanges.Add("spec.resources");
@@ -70,6 +77,28 @@ internal static class NfsExport
         return Output.Format($"{scope.Namespace}-{pair.Volume}-{location.Apply(Digest)}");
 
         static string Digest(string location) => Naming.Digest(location, DigestLength);
+    }
+
+    /// <summary>
+    /// To replace the PVC, Pulumi would first delete the workloads that mount it, before their own checks can refuse
+    /// that. So the volume ignores such a change, and still has its former name.
+    /// </summary>
+    /// <returns>An empty list of dependencies.</returns>
+    /// <exception cref="ResourceException">The name, the namespace or the export has changed.</exception>
+    private static async Task<ImmutableArray<Resource>> RefuseReplacementAsync(
+        ComponentScope scope, Output<string> name, PersistentVolume volume)
+    {
+        var declared = await Inputs.KnownAsync<string>(name).ConfigureAwait(false);
+        var deployed = await Inputs.KnownAsync<string>(volume.Metadata.Apply(found => found?.Name!))
+            .ConfigureAwait(false);
+        if (declared is null || deployed is null || declared == deployed)
+            return [];
+
+        var refusal = StorageErrors.ImmutableSetting.At(
+            scope.Subject, $"The name, the namespace or the export differs from that of the volume {deployed}.",
+            cause: "The PVC would have to be replaced, together with the workloads that mount it.",
+            remedy: "Roll back the change, or declare another NfsVolume with a new name.");
+        throw new ResourceException(refusal.ToString(), scope.Parent, hideStack: true);
     }
 
     private static string Below(string path, string folder) => $"{path.TrimEnd('/')}/{folder}";
@@ -111,4 +140,7 @@ internal sealed record NfsPair(Input<string> Volume, Input<string> Pvc, Dictiona
 
     /// <summary>The pod that uses them; null if all members share them.</summary>
     public string? Member { get; init; }
+
+    /// <summary>Whether the preflight of a deployment decides about a change of the names or of the export.</summary>
+    public bool IsChecked { get; init; } = true;
 }

@@ -22,7 +22,7 @@ public sealed class NfsVolume : ComponentResource
     {
         var common = new CommonArgs { Name = args.Name, Namespace = args.Namespace, Labels = args.Labels };
         var scope = new OwnScope(common, this.AcceptArguments(Check(name, args), common, options));
-        var pair = new NfsPair(scope.Name, scope.Name, Labels.ForNfsVolume(scope.Name));
+        var pair = new NfsPair(scope.Name, scope.Name, Labels.ForNfsVolume(scope.Name)) { IsChecked = false };
         var (volume, pvc) = NfsExport.Create(scope, name, args.Export(), pair, scope.ProtectedChild);
         Objects = [volume, pvc];
         scope.Inventory.Complete(scope.Namespace);

@@ -18,8 +18,8 @@ public sealed class NfsVolumeArgs : ResourceArgs
     public InputMap<string> Labels { get; set; } = new();
 
     /// <summary>
-    /// The NFS server. Another server or <see cref="Path"/> replaces the PVC, which Kubernetes only deletes when no pod
-    /// mounts it.
+    /// The NFS server. It can't be changed later, and neither can <see cref="Path"/>, <see cref="Name"/> and
+    /// <see cref="Namespace"/>: declare another volume instead.
     /// </summary>
     /// <value>A host name or address.</value>
     public required Input<string> Server { get; set; }

@@ -34,6 +34,20 @@ public sealed class BuildingBlocksJourney(Journey.State state) : Journey(state)
     }
 
     [Step]
+    public async Task Up_AnotherExport_IsRefusedBeforeAnythingIsReplaced()
+    {
+        var objects = await Project.ObjectsAsync();
+
+        WriteStack(shards: 4, folder: "/other");
+        var refusal = await Project.UpAsync();
+        WriteStack(shards: 4);
+
+        refusal.Failed("RI4607", "declare another NfsVolume");
+        Assert.Equal(objects, await Project.ObjectsAsync());
+        (await Project.UpAsync()).Succeeded();
+    }
+
+    [Step]
     public async Task Destroy_Always_KeepsTheFiles()
     {
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
@@ -66,7 +80,7 @@ public sealed class BuildingBlocksJourney(Journey.State state) : Journey(state)
     }
 
     /// <summary>Keeps the salt of the passphrase, which Pulumi has written to the file.</summary>
-    private void WriteStack(int shards)
+    private void WriteStack(int shards, string folder = "")
     {
         var salt = File.ReadLines(Project.StackFile).FirstOrDefault(line => line.StartsWith("encryptionsalt"));
         File.WriteAllText(Project.StackFile, $"""
@@ -75,7 +89,7 @@ public sealed class BuildingBlocksJourney(Journey.State state) : Journey(state)
               kubernetes:context: {Lab.Context}
               kubernetes:namespace: {Project.Namespace}
               redis-infra:nfsServer: 10.250.0.2
-              redis-infra:nfsPath: /export/{Project.Namespace}
+              redis-infra:nfsPath: /export/{Project.Namespace}{folder}
               redis-infra:proxyImage: {Lab.TwemproxyImage}
               redis-infra:shards: "{shards}"
             """);
