@@ -50,7 +50,7 @@ internal static partial class TwemproxyDeploymentValidation
 
     private static void CheckServers(ImmutableDictionary<string, string> servers, Violations violations)
     {
-        violations.RequireRange("Servers", servers.Count, 1, ShardLayout.MaxCount);
+        violations.RequireRange("Servers", servers.Count, 1, ShardLayout.MaxCount, "That is the number of servers.");
         foreach (var (name, address) in servers.OrderBy(server => server.Key, StringComparer.Ordinal))
         {
             var argument = $"Servers[\"{name}\"]";

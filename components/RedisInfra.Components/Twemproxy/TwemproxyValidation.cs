@@ -111,9 +111,9 @@ internal static class TwemproxyValidation
         if (proxy.Image is null)
         {
             violations.AddMissing(
-                "Proxy.Image", "No suitable image of twemproxy is published.",
-                "Build an image from infra/images/twemproxy/Dockerfile. Set it here, or in redis-infra:images for all "
-                + "deployments of a stack file.");
+                "Proxy.Image", "twemproxy has no official image.",
+                remedy: "Use the image of a release, or build one: see docs/reference/images.md. Set it here, or in "
+                + "redis-infra:images for all deployments of a stack file.");
         }
 
         violations.RequireRange(

@@ -49,7 +49,26 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         var pool = _declared.Single(declared => declared.Name == name);
         if (pod.Variable(PodLayout.RingFromFile) is not "")
             return pool;
-        return pool.AllowedBy(await Task.WhenAll(pool.Shards().Select(ReadFenceAsync)));
+
+        // Each shard stores the whole ring, so a copy for each would grow with the square of their number.
+        var distinct = new ConcurrentDictionary<string, string>();
+        return pool.AllowedBy(await Task.WhenAll(pool.Shards().Select(shard => ReadFenceAsync(shard, distinct))));
+    }
+
+    /// <summary>Logs in at each server that isn't RedisInfra's to check, as the proxy does.</summary>
+    /// <returns>The servers that can't be used, in the order of the ring.</returns>
+    public async Task<IReadOnlyList<UnusableServer>> FindUnusableAsync()
+    {
+        if (pod.Variable(PodLayout.RingFromFile) is "")
+            return [];
+        var login = new Login(null, processes.DesiredConfiguration.Access.Passwords[0]);
+        var found = await Task.WhenAll(_declared.SelectMany(pool => pool.Shards()).Select(async server =>
+            await QueryAsync(deadline => PingAsync(server, login, deadline)) switch
+            {
+                "" => null,
+                var error => new UnusableServer(server.Name, error),
+            }));
+        return [.. found.OfType<UnusableServer>()];
     }
 
     /// <summary>Follows the masters of all shards with replicas, for as long as the agent runs.</summary>
@@ -95,14 +114,34 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     });
 
     /// <summary>The shard's record of the ring that it allows; null if the shard doesn't answer.</summary>
-    private Task<string?> ReadFenceAsync(RingServer shard) => QueryAsync(async deadline =>
+    /// <param name="distinct">The records that have arrived so far. An equal record replaces this shard's.</param>
+    private Task<string?> ReadFenceAsync(RingServer shard, ConcurrentDictionary<string, string> distinct) =>
+        QueryAsync(async deadline =>
+        {
+            var host = HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host;
+            if (host is null)
+                return null;
+            await using var server = await ConnectAsync(new(host, shard.Port), deadline);
+            var fence = ServerMarker.TextOf(await server.ExecuteAsync(ServerMarker.Fence.Read, deadline));
+            return distinct.GetOrAdd(fence, fence);
+        });
+
+    /// <returns>The server's error; "" if it has none.</returns>
+    private async Task<string?> PingAsync(RingServer server, Login login, CancellationToken cancellationToken)
     {
-        var host = HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host;
-        if (host is null)
-            return null;
-        await using var server = await ConnectAsync(new(host, shard.Port), deadline);
-        return ServerMarker.TextOf(await server.ExecuteAsync(ServerMarker.Fence.Read, deadline));
-    });
+        try
+        {
+            await using var connection = await pod.Network.ConnectToRedisAsync(
+                new DnsEndPoint(server.Host, server.Port), server.Host, login, tls: null, cancellationToken);
+            await connection.ExecuteAsync(RespCommand.Create("PING"), cancellationToken);
+            return "";
+        }
+        catch (RedisErrorException refusal)
+        {
+            // The rules of the user need not allow this command.
+            return refusal.Code == "NOPERM" ? "" : refusal.Error;
+        }
+    }
 
     private async Task UpdateMastersAsync(List<string> shards)
     {

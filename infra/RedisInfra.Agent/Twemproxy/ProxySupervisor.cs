@@ -39,11 +39,17 @@ internal sealed class ProxySupervisor : Supervisor
         _ => base.AnswerAsync(call),
     };
 
-    protected override Task<HealthReport> CheckHealthAsync()
+    protected override async Task<HealthReport> CheckHealthAsync()
     {
         var history = _kills.History;
         var recentKills = history.Recent(Pod.Time.GetUtcNow()).Count;
-        return Task.FromResult(new HealthReport { RecentKills = recentKills, LastKill = history.Last });
+        var unusable = await _shards.FindUnusableAsync();
+        return new HealthReport
+        {
+            RecentKills = recentKills,
+            LastKill = history.Last,
+            UnusableServers = unusable is [] ? null : unusable,
+        };
     }
 
     protected override async Task<TimeSpan> StepAsync()
@@ -56,6 +62,8 @@ internal sealed class ProxySupervisor : Supervisor
     private async Task<AgentReply> ReloadAsync()
     {
         var decision = await SettleAsync();
+        if ((await _shards.FindUnusableAsync()).FirstOrDefault(server => server.RefusesPassword) is { } refusing)
+            return new(AgentOutcome.Refused, $"the server {refusing.Name} refuses the password: {refusing.Error}");
         return decision.Step switch
         {
             ProxyStep.Serve => AgentReply.Done,

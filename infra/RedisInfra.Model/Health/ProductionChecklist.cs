@@ -16,8 +16,8 @@ public static class ProductionChecklist
     public static IEnumerable<ProductionGap> FindGaps(
         Declaration declaration, bool isProtected, IEnumerable<Prediction> predictions)
     {
-        var isZookeeper = declaration.Redundancy?.Groups is [{ Kind: GroupKind.Ensemble }];
-        if (!isZookeeper && !declaration.OfKind(Kinds.CronJob).Any())
+        var hasNoKeys = declaration.Redundancy?.Groups is [{ Kind: GroupKind.Ensemble or GroupKind.Proxies }];
+        if (!hasNoKeys && !declaration.OfKind(Kinds.CronJob).Any())
             yield return new("backups", "Keys that are deleted or lost can't be restored.");
         if (!declaration.RequiresTls)
             yield return new("tls", "Clients can send passwords and data unencrypted.");

@@ -10,7 +10,9 @@ namespace Kubernetes.Tests.Twemproxy;
 /// </summary>
 public sealed class ForeignServersTests : ProjectFixture
 {
-    /// <summary>The environment variable with "NAMESPACE SERVERS CONSENT". It makes Pulumi run this program.</summary>
+    /// <summary>
+    /// The environment variable with "NAMESPACE SERVERS PASSWORD CONSENT". It makes Pulumi run this program.
+    /// </summary>
     internal const string Variable = "TEST_FOREIGN_SERVERS";
 
     private const string Password = "short";
@@ -22,13 +24,13 @@ public sealed class ForeignServersTests : ProjectFixture
         await StartServersAsync();
         await TransformedProgram.UseInAsync(Project);
         Project.WriteDeployments("{}");
-        Project.Environment[Variable] = $"{Project.Namespace} 2";
+        Project.Environment[Variable] = $"{Project.Namespace} 2 {Password}";
         (await Project.RunAsync("up", "--yes")).Succeeded();
         await using var client = await Project.ConnectAsync("cache", 22121);
         await client.WriteAsync("key", Keys, Poll.Healing);
         (await Project.RunAsync("status")).Succeeded();
 
-        Project.Environment[Variable] = $"{Project.Namespace} 3";
+        Project.Environment[Variable] = $"{Project.Namespace} 3 {Password}";
         var refusal = (await Project.RunAsync("up", "--yes")).Refused("RI3461", "% of the keys", "both rings serve");
         await client.HasAllAsync("key", Keys);
         Project.Environment[Variable] += $" {refusal.Consent}";
@@ -40,6 +42,11 @@ public sealed class ForeignServersTests : ProjectFixture
             "exec", "plain-2", "--", "redis-cli", "--no-auth-warning", "-a", Password, "DBSIZE");
         Assert.Equal(190, int.Parse(keysOfThird)); // Similar keys lie close together on this ring.
         (await Project.RunAsync("status")).Succeeded();
+
+        await FailsWithAWrongPasswordAsync();
+        await Project.KubectlAsync("scale", "statefulset/plain", "--replicas=2");
+        await Poll.UntilAsync(async () => await Project.UidAsync("plain-2") == "", Poll.Healing, () => "plain-2 to go");
+        (await Project.RunAsync("status")).Failed("can't use server2 (no answer)");
     }
 
     internal static Task<int> RunProgramAsync(string[] words) => Deployment.RunAsync(() =>
@@ -53,13 +60,24 @@ public sealed class ForeignServersTests : ProjectFixture
         var args = new TwemproxyDeploymentArgs
         {
             Servers = servers,
-            Password = Password,
+            Password = words[2],
             Clients = { new() { Cidr = "10.250.0.0/24" } },
-            AllowDataLoss = [.. words[2..]],
+            AllowDataLoss = [.. words[3..]],
             Proxy = { Image = Lab.TwemproxyImage, Resources = { Cpu = "20m" } },
         };
         _ = new TwemproxyDeployment("cache", args, new() { Parent = shop });
     });
+
+    private async Task FailsWithAWrongPasswordAsync()
+    {
+        Project.Environment[Variable] = $"{Project.Namespace} 3 wrong";
+        (await Project.UpAsync()).Failed("refuses the password");
+        Project.Environment[Variable] = $"{Project.Namespace} 3 {Password}";
+        (await Project.UpAsync()).Succeeded();
+
+        await using var client = await Project.ConnectAsync("cache", 22121);
+        await client.HasAllAsync("key", Keys);
+    }
 
     private async Task StartServersAsync()
     {

@@ -70,7 +70,7 @@ public sealed class RingDrainTests
         await CheckAsync(Ring(onChange: "remap"), heavy);
 
         // From a quarter to two fifths, and the others have 128 points each, not 160.
-        Assert.Matches("cache-alpha-0 is of another weight.* 23 % ", Assert.Single(_engine.Lines).Message);
+        Assert.Matches("cache-alpha-0 is weighted differently.* 23 % ", Assert.Single(_engine.Lines).Message);
     }
 
     [Theory]

@@ -48,6 +48,8 @@ internal static class ServerRules
 
         if (reply.Status is { FailedToLoad: true })
             return Finding.About(pod.Name, level, CommandLineErrors.FilesNotLoaded);
+        if (health.UnusableServers is { } unusable)
+            return CannotUse(pod.Name, unusable);
         if (health.HasTimedOut() && info is not { IsLoading: true })
             return FindMissingPeers(pod.Name, health) ?? TimedOut(pod, health);
         if (health.ClientError is { } clientError && info is not { IsLoading: true })
@@ -217,6 +219,15 @@ internal static class ServerRules
         return Finding.About(
             pod, level, isAtLimit ? HealthErrors.TooManyClients : HealthErrors.RefusesClients,
             $"The server doesn't serve new clients: {error.TrimEnd('.')}.");
+    }
+
+    private static Finding CannotUse(string proxy, IReadOnlyList<UnusableServer> servers)
+    {
+        var described = servers.Select(server => $"{server.Name} ({server.Error?.TrimEnd('.') ?? "no answer"})");
+        return Finding.About(
+            proxy, HealthLevel.Failing, HealthErrors.RefusesClients,
+            $"The proxy can't use {Amounts.List(described, Amounts.MaxNamed)}, so requests for these keys fail.",
+            remedy: "Start these servers, or correct the proxies' servers or password and run up.");
     }
 
     private static Finding RefusesWrites(string pod, InfoText? info, string error)

@@ -31,7 +31,7 @@ public static class RingForecast
             .Where(server => before.TryGetValue(server.Name, out var weight) && weight != server.Weight);
         differences.AddRange(Describe("new", newNames.Where(name => !before.ContainsKey(name))));
         differences.AddRange(Describe("gone", oldNames.Where(name => !after.ContainsKey(name))));
-        differences.AddRange(Describe("of another weight", reweighted.Select(server => server.Name)));
+        differences.AddRange(Describe("weighted differently", reweighted.Select(server => server.Name)));
         // The order of servers doesn't matter: nutcracker sorts them by their names.
         return differences.ToImmutable();
     }
