@@ -32,7 +32,7 @@ internal sealed record ClusterWorkloads(IReadOnlyList<ServerSet> Sets, Drain Dra
         Resource[] dependsOn = [dataCheck, headless, memberList, .. neededByPods];
         Resource[] statefulSets = [.. sets.Select(set => set.Declare(drain, dependsOn))];
         var rollout = Rollout.Create(
-            scope, "rollout", dataCheck, sets, statefulSets, MovesOf(scope), scope.Args.ShardsAtOnce);
+            scope, "rollout", dataCheck, sets, statefulSets, MovesOf(scope), new(scope.Args.ShardsAtOnce));
         return new ClusterWorkloads(sets, drain, headless, rollout);
     }
 

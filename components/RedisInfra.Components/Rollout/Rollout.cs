@@ -24,14 +24,19 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>
     /// <param name="declared">The resources of these StatefulSets.</param>
     /// <param name="moves">The kind of these pods if they may move to other nodes; otherwise null.</param>
-    /// <param name="maxUnavailable">How many of the StatefulSets may restart a pod at the same time.</param>
+    /// <param name="pace">Which pods may restart at the same time; null for one after another.</param>
     internal static Rollout Create(
         ComponentScope scope, string role, DataCheck check, IReadOnlyList<ServerSet> sets, Resource[] declared,
-        MovedPods? moves, int maxUnavailable = 1)
+        MovedPods? moves, Pace? pace = null)
     {
+        pace ??= new Pace();
         var pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name });
-        var spec = new RolloutSpec(scope.Name, pods, [.. sets.Select(set => set.Name)], maxUnavailable);
-        var args = new Args(spec with { Moves = MayMovePods(scope) ? moves : null })
+        var spec = new RolloutSpec(scope.Name, pods, [.. sets.Select(set => set.Name)], pace.MaxUnavailable)
+        {
+            Moves = MayMovePods(scope) ? moves : null,
+            PodsAreShards = pace.PodsAreShards ? true : null,
+        };
+        var args = new Args(spec)
         {
             Kubernetes = scope.Kubernetes,
             Template = sets[0].Template,
@@ -42,7 +47,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             ChangeId = check.ChangeId,
             Generations = GenerationsOf(sets, declared.Cast<StatefulSet>()),
         };
-        return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
+        return new Rollout(scope.ChildName(role), args, scope.ProtectedChild([.. declared, .. pace.After]));
     }
 
     /// <summary>
@@ -71,6 +76,14 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
 
     private static bool MayMovePods(ComponentScope scope) =>
         scope.Args.Placement.FaultTolerance != RedisFaultTolerance.None;
+
+    /// <param name="MaxUnavailable">How many shards may restart a pod at the same time.</param>
+    /// <param name="PodsAreShards">Whether each pod is a shard, and not each StatefulSet.</param>
+    internal sealed record Pace(int MaxUnavailable = 1, bool PodsAreShards = false)
+    {
+        /// <summary>The Rollouts of other shards, which must have ended first.</summary>
+        public IEnumerable<Resource> After { get; init; } = [];
+    }
 
     internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)
     {

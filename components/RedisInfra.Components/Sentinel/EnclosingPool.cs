@@ -11,5 +11,15 @@ namespace RedisInfra.Components;
 internal sealed record EnclosingPool(
     RedisScope Scope, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials)
 {
+    /// <summary>The Rollouts of the pool's shards that are declared so far. Each shard adds its own.</summary>
+    public List<Rollout> Rollouts { get; } = [];
+
+    /// <summary>How many shards may restart a pod at the same time.</summary>
+    public required int MaxUnavailable { get; init; }
+
+    /// <summary>The pace of the next shard. The Rollouts form <see cref="MaxUnavailable"/> chains.</summary>
+    public Rollout.Pace NextPace() =>
+        new() { After = Rollouts.Count < MaxUnavailable ? [] : [Rollouts[^MaxUnavailable]] };
+
     public Dictionary<string, string> ProxySelector => Labels.ProxySelector(Scope.Name);
 }

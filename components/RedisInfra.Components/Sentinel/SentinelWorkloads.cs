@@ -38,7 +38,9 @@ internal static class SentinelWorkloads
         var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. neededByAll]);
 
         var rollout = Rollout.Create(
-            scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels], MovedPods.Servers);
+            scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels], MovedPods.Servers,
+            scope.Args.Pool?.NextPace());
+        scope.Args.Pool?.Rollouts.Add(rollout);
         var topologyArgs = SentinelActions.Args(scope);
         topologyArgs.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
         return new Topology(scope.ChildName("topology"), topologyArgs, scope.Child(rollout));

@@ -13,6 +13,13 @@ public sealed class RedisStatefulSetArgs : RedisComponentArgs, IRedisServer
     public int Shards { get; set; } = ShardLayout.DefaultCount;
 
     /// <summary>
+    /// The maximum number of servers that an update restarts at the same time. They are down meanwhile.
+    /// </summary>
+    /// <value>1, or more but fewer than half of the shards; 1 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int MaxUnavailable { get; set; } = 1;
+
+    /// <summary>
     /// The settings of the servers, such as their storage, their memory and their directives. They have the defaults
     /// and limits of servers behind twemproxy. <see cref="RedisServerArgs.Restore"/> is refused.
     /// </summary>

@@ -10,7 +10,7 @@ internal sealed class RedisStatefulSetScope(RedisStatefulSetArgs args, Component
 {
     public override RedisStatefulSetArgs Args => args;
 
-    public ShardLayout Layout => new(Name, Args, Args.Shards);
+    public ShardLayout Layout => new(Name, Args, Args.Shards, Args.MaxUnavailable);
 
     /// <summary>To the provider, these servers are a pool without proxies, whose ring nobody uses.</summary>
     public PoolSpec Spec => new(

@@ -12,6 +12,7 @@ internal static class RedisStatefulSetValidation
         var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, name, violations);
         violations.RequireRange("Shards", args.Shards, 1, ShardLayout.MaxCount);
+        ShardLayout.CheckMaxUnavailable("MaxUnavailable", args.MaxUnavailable, args.Shards, violations);
         ServerRules.CheckPodsAndPasswords(args, name, violations);
         ServerRules.Check(args, args.Image, BackupTopology.Twemproxy, violations);
         MonitoringRules.Check(args.Monitoring, violations);

@@ -1,10 +1,13 @@
+using RedisInfra.Model.Rollout;
+
 namespace RedisInfra.Components;
 
 /// <summary>The names of the servers of a <see cref="RedisStatefulSet"/>, and of their objects.</summary>
 /// <param name="Component">The name of the deployment.</param>
 /// <param name="Server">The servers' arguments.</param>
 /// <param name="Count">The number of servers.</param>
-internal sealed record ShardLayout(string Component, IRedisServer Server, int Count)
+/// <param name="MaxUnavailable">How many of them may restart at the same time.</param>
+internal sealed record ShardLayout(string Component, IRedisServer Server, int Count, int MaxUnavailable)
 {
     public const int DefaultCount = 3;
     public const int MaxCount = 1000;
@@ -24,6 +27,11 @@ internal sealed record ShardLayout(string Component, IRedisServer Server, int Co
     public IReadOnlyList<string> Pods => Naming.Pods(WorkloadName, Count);
 
     public Dictionary<string, string> Selector => Labels.Selector(Component, pool: Server.PoolName);
+
+    public static void CheckMaxUnavailable(string argument, int value, int shards, Violations violations) =>
+        violations.RequireRange(
+            argument, value, 1, Math.Max(1, RolloutPlan.MinorityOf(shards)),
+            $"Pods must be able to restart, and more than half of the {shards} shards must stay up.");
 
     /// <summary>The volume of each server.</summary>
     public ServerVolume Data => new(Server.Args.Storage, Labels.ForPods(Selector))

@@ -24,8 +24,9 @@ internal sealed record ShardWorkload(ServerSet Set, Rollout Rollout)
         var settings = ServerConfig.CheckOf(scope, layout.Server, layout.Count);
         var dataCheck = DataCheck.Create($"{layout.RolePrefix}data-check", [set], settings, [drain, .. mounted]);
         var statefulSet = set.Declare(drain, [dataCheck, .. mounted]);
-        var rollout =
-            Rollout.Create(scope, $"{layout.RolePrefix}rollout", dataCheck, [set], [statefulSet], moves: null);
+        var pace = new Rollout.Pace(layout.MaxUnavailable, PodsAreShards: true);
+        var rollout = Rollout.Create(
+            scope, $"{layout.RolePrefix}rollout", dataCheck, [set], [statefulSet], moves: null, pace);
         return new ShardWorkload(set, rollout);
     }
 

@@ -15,8 +15,12 @@ internal static class ReplicatedShards
     public static IEnumerable<Resource> Create(
         TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
+        var pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, scope.Credentials.For(ring.Args))
+        {
+            MaxUnavailable = ring.Args.MaxUnavailable,
+        };
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
-            scope.ChildNameFor(shard.Pod), Args(scope, ring, shard, auth, drain),
+            scope.ChildNameFor(shard.Pod), Args(scope, ring, shard, pool),
             new ComponentResourceOptions { Parent = scope.Parent, Protect = false }))];
         scope.Children.AddRange(shards);
         return shards;
@@ -31,12 +35,11 @@ internal static class ReplicatedShards
         return string.Join(' ', addresses);
     });
 
-    private static RedisSentinelArgs Args(
-        TwemproxyScope scope, RingLayout ring, RingShard shard, RedisAuth auth, Drain drain)
+    private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RingShard shard, EnclosingPool pool)
     {
         var args = ArgsOf(ring.Args);
         args.Name = shard.Pod;
-        args.Pool = new EnclosingPool(scope, ring.WorkloadName, drain, auth, scope.Credentials.For(ring.Args));
+        args.Pool = pool;
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Engine = scope.Args.Engine;

@@ -18,7 +18,7 @@ internal sealed record RingLayout(string Component, TwemproxyServerPoolArgs Args
 
     public string WorkloadName => Servers.WorkloadName;
 
-    public ShardLayout Servers => new(Component, Args, Args.Shards);
+    public ShardLayout Servers => new(Component, Args, Args.Shards, Args.MaxUnavailable);
 
     public ServedPool Pool => new(Name, Args, PodPort);
 

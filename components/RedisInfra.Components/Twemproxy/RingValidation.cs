@@ -37,6 +37,7 @@ internal static class RingValidation
         violations.RequireRange($"{prefix}Shards", pool.Shards, 1, ShardLayout.MaxCount);
         if (pool.Shards is >= 1 and <= ShardLayout.MaxCount)
             CheckWeights(prefix, pool, violations);
+        ShardLayout.CheckMaxUnavailable($"{prefix}MaxUnavailable", pool.MaxUnavailable, pool.Shards, violations);
         violations.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
         CheckRing(prefix, pool, violations);
         ServerRules.Check(pool, image, BackupTopology.Twemproxy, violations);

@@ -23,6 +23,14 @@ public sealed class TwemproxyServerPoolArgs : TwemproxyRingArgs, IRedisServer
     [OnChange(ChangeKind.Live | ChangeKind.Refused)]
     public int ReplicasPerShard { get; set; }
 
+    /// <summary>
+    /// The maximum number of shards that an update restarts at the same time. Shards without replicas are down
+    /// meanwhile.
+    /// </summary>
+    /// <value>1, or more but fewer than half of the shards; 1 unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public int MaxUnavailable { get; set; } = 1;
+
     /// <summary>The weights of shards that store more keys than the others.</summary>
     /// <value>Shard numbers from 0, each with a weight of 1 to 1000; 1 unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.MovesData | ChangeKind.LosesData)]

@@ -5,6 +5,9 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>Decides in which order pods restart, and which of them together. Pure.</summary>
 public static class RolloutPlan
 {
+    /// <summary>The size of the largest shard or ensemble.</summary>
+    private const int MaxAskedAgain = 9;
+
     /// <summary>Rough times for pods with little data, whose image is on the node.</summary>
     private static readonly TimeSpan s_round = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_switchover = TimeSpan.FromSeconds(2);
@@ -41,6 +44,21 @@ public static class RolloutPlan
             return [broken];
 
         return [.. order.GroupBy(pod => pod.Workload).Take(limit).SelectMany(pods => pods)];
+    }
+
+    /// <summary>
+    /// The candidates to ask for their roles. If one StatefulSet has a whole cluster, that is every pod once, and then
+    /// only those that are next according to their last answers.
+    /// </summary>
+    /// <param name="candidates">The result of <see cref="Candidates"/>.</param>
+    /// <param name="wasMaster">The last answer of each pod that has been asked.</param>
+    public static ImmutableArray<RolloutPod> ToAsk(
+        IEnumerable<RolloutPod> candidates, IReadOnlyDictionary<string, bool> wasMaster)
+    {
+        var workloads = candidates.OrderBy(pod => wasMaster.GetValueOrDefault(pod.Name)).GroupBy(pod => pod.Workload);
+        return [.. workloads.SelectMany(pods => pods.Where(IsAsked))];
+
+        bool IsAsked(RolloutPod pod, int position) => position < MaxAskedAgain || !wasMaster.ContainsKey(pod.Name);
     }
 
     /// <summary>

@@ -5,7 +5,9 @@ namespace RedisInfra.Model.Rollout;
 
 /// <summary>A pod that has to restart.</summary>
 /// <param name="Name">The pod's name, which ends with its number in the workload.</param>
-/// <param name="Workload">The position of the pod's workload among the component's workloads.</param>
+/// <param name="Workload">
+/// The position of the pod's workload among the component's workloads. A pod that is a shard counts as a workload.
+/// </param>
 /// <param name="IsReady">Whether the pod is ready.</param>
 /// <param name="IsMaster">Whether others depend on it: a master with replicas, or the leader of an ensemble.</param>
 public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool IsMaster)
@@ -19,6 +21,10 @@ public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool Is
     /// How many more masters the pod's cluster can lose and still elect a new master; 0 if that isn't known.
     /// </summary>
     public int SpareVotes { get; init; }
+
+    /// <summary>The pod as one of this many shards without replicas, of which more than half must stay up.</summary>
+    public RolloutPod AsShardOf(int shards) =>
+        this with { Workload = shards - 1 - Number, ReplicationId = Name, SpareVotes = RolloutPlan.MinorityOf(shards) };
 
     internal int Number => int.TryParse(Name.AsSpan(Name.LastIndexOf('-') + 1), out var number) ? number : 0;
 

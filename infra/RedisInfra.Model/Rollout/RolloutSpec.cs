@@ -6,11 +6,16 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="Deployment">The name of the deployment in messages.</param>
 /// <param name="Pods">The label selector of the StatefulSets and their pods.</param>
 /// <param name="Workloads">The names of the StatefulSets, in the order in which their pods restart.</param>
-/// <param name="MaxUnavailable">The most StatefulSets that restart a pod at the same time.</param>
+/// <param name="MaxUnavailable">The most shards that restart a pod at the same time.</param>
 public sealed record RolloutSpec(string Deployment, string Pods, ImmutableArray<string> Workloads, int MaxUnavailable)
 {
     /// <summary>The pods that move if they share a node or zone needlessly; null if no pod moves.</summary>
     public MovedPods? Moves { get; init; }
+
+    /// <summary>
+    /// True if each pod is a shard by itself, without a role; null if the pods of a StatefulSet restart one by one.
+    /// </summary>
+    public bool? PodsAreShards { get; init; }
 }
 
 /// <summary>The kind of pods that a Rollout moves if they share a node or zone needlessly.</summary>

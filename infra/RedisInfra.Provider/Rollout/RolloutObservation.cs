@@ -108,7 +108,10 @@ internal sealed record RolloutObservation(
         foreach (var (index, set) in Sets.Index())
         {
             foreach (var pod in pods[set.Name()].Where(pod => restarts(pod, set)))
-                found.Add(new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false));
+            {
+                var planned = new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false);
+                found.Add(Inputs.Spec.PodsAreShards is true ? planned.AsShardOf(set.Size()) : planned);
+            }
         }
 
         return RolloutPlan.Order(found);

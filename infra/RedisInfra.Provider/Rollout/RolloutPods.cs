@@ -56,6 +56,9 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, IEnumerable<V1Pod> pods, CancellationToken cancellationToken)
     {
+        if (inputs.Spec.PodsAreShards is true)
+            return [.. outdated];
+
         var byName = pods.ToDictionary(pod => pod.Name());
         return [.. await Concurrently.SelectAsync(outdated, AskAsync)];
 

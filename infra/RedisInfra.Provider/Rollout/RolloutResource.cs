@@ -70,14 +70,16 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                     return;
                 }
 
+                var spec = change.Inputs.Spec;
                 var rounds = RolloutPlan.Rounds(
-                    await pods.WithRolesAsync(outdated, observed.AllPods, deadline), change.Inputs.Spec.MaxUnavailable);
+                    await pods.WithRolesAsync(outdated, observed.AllPods, deadline), spec.MaxUnavailable);
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 var reason = observed.HasNewTemplate ? "" : "pods restart that an earlier change hasn't reached; ";
+                var outage = spec.PodsAreShards is true ? "; without a replica, a shard is down while it restarts" : "";
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"{reason}restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
-                    + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
+                    + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data{outage}");
                 await log.UncheckedAsync(change.Urn, "the role", pods.UnreachablePods.Order());
             },
             why => log.UncheckedUnlessNewAsync(change, "the pods that restart", why), cancellationToken);

@@ -37,6 +37,9 @@ internal sealed class RolloutWork(
     /// <summary>The pods whose deletion was refused.</summary>
     private readonly HashSet<string> _kept = [];
 
+    /// <summary>The last answer of each pod that was asked for its role.</summary>
+    private readonly Dictionary<string, bool> _wasMaster = [];
+
     /// <summary>The pods that were outdated when this round began.</summary>
     private ImmutableArray<RolloutPod> _left = [];
 
@@ -67,9 +70,7 @@ internal sealed class RolloutWork(
             _broken = [.. _broken.Union(await pods.Lagging.FindOutdatedAsync(observed, cancellationToken))];
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
-            var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(left, _kept), limit);
-            var withRoles = await pods.WithRolesAsync(candidates, observed.AllPods, cancellationToken);
-            var round = RolloutPlan.NextRound(withRoles, limit);
+            var round = await PlanRoundAsync(observed, limit, cancellationToken);
             var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
             Action<string> report = text => log.Progress(change.Urn, $"{count}: {text}");
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
@@ -110,6 +111,17 @@ internal sealed class RolloutWork(
             await log.InfoAsync(change.Urn, $"{Amounts.Count(_done.Count, "pod")} restarted, {Pace(maxAtOnce)}, in "
                 + $"{elapsed.TotalSeconds:0} s");
         }
+    }
+
+    private async Task<ImmutableArray<RolloutPod>> PlanRoundAsync(
+        RolloutObservation observed, int limit, CancellationToken cancellationToken)
+    {
+        var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(_left, _kept), limit);
+        var withRoles = await pods.WithRolesAsync(
+            RolloutPlan.ToAsk(candidates, _wasMaster), observed.AllPods, cancellationToken);
+        foreach (var pod in withRoles)
+            _wasMaster[pod.Name] = pod.IsMaster;
+        return RolloutPlan.NextRound(withRoles, limit);
     }
 
     private bool IsBroken(RolloutPod pod) => !pod.IsReady && _broken.Contains(pod.Name);

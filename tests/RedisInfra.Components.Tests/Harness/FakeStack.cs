@@ -26,7 +26,7 @@ internal sealed class FakeStack
     private static readonly string[] s_keysOfAPool =
     [
         "shards", "replicasPerShard", "storage", "resources", "maxMemoryPolicy", "maxMemoryPercent", "onRingChange",
-        "allowDataLoss", "cache", "config", "unsupportedConfig",
+        "allowDataLoss", "cache", "config", "unsupportedConfig", "maxUnavailable",
     ];
 
     private static readonly IDeserializer s_yaml =

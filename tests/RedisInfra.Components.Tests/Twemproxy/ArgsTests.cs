@@ -61,6 +61,7 @@ public sealed class ArgsTests
             (new RedisMonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
+        ["Pool.MaxUnavailable"] = args => (args.Pools[0].Shards, args.Pools[0].MaxUnavailable) = (5, 2),
         ["Pool.ReplicasPerShard"] = args => args.Pools[0].ReplicasPerShard = 1,
         ["Password"] = args => args.Password = "another-password",
         ["PreviousPassword"] = args => args.PreviousPassword = "another-password",

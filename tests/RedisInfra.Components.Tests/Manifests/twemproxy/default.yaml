@@ -494,7 +494,12 @@ allowsLoss: false
 checkedPods: []
 generations: {cache-main: 0}
 kubernetes: {namespace: default, deployment: cache}
-spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-main]}
+spec:
+  deployment: cache
+  maxUnavailable: 1
+  pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  podsAreShards: true
+  workloads: [cache-main]
 workloads: {cache-main: (digest)}
 ---
 # Rollout cache-proxy-rollout
