@@ -258,7 +258,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     {
         switch (_state.Observed)
         {
-            case ServerObservation.Answering { Persistence.IsLoading: false }:
+            case ServerObservation.Answering { Info.IsLoading: false }:
                 return await WatchRunningMemberAsync();
             case null or ServerObservation.Unreachable or ServerObservation.Refusing:
                 return false;

@@ -20,6 +20,9 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
     /// <summary>The linked parts, with lengths up to which they have no flush that wasn't noticed.</summary>
     private List<AofPart> _followed = [];
 
+    /// <summary>An earlier agent may have left links.</summary>
+    private bool _mayHaveLinks = true;
+
     public bool IsFollowing => _followed.Count > 0;
 
     private string CurrentFolder => $"{data.AofFolder}/current";
@@ -41,18 +44,21 @@ internal sealed class AofLinks(Pod pod, DataFolder data)
         if (!names.SequenceEqual(_followed.Select(part => part.Name)))
         {
             Unfollow();
+            _mayHaveLinks = true;
             _files.CreateFolder(CurrentFolder);
             names.ForEach(LinkPart);
         }
 
-        _followed = parts;
+        _followed = [.. parts];
     }
 
     public void Unfollow()
     {
         _followed = [];
         _finder = new();
-        _files.DeleteFolder(CurrentFolder, recursive: true);
+        if (_mayHaveLinks)
+            _files.DeleteFolder(CurrentFolder, recursive: true);
+        _mayHaveLinks = false;
     }
 
     /// <summary>The flushes that weren't noticed yet. Their positions count from the start of the first part.</summary>

@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Agent.Storage;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Pods;
@@ -10,17 +11,26 @@ namespace RedisInfra.Agent.Servers;
 /// <summary>
 /// Keeps the AOF from before a FLUSHALL or FLUSHDB for <c>redisinfra restore --before-flush</c>. It executes the
 /// decisions of <see cref="FlushPlanner"/> and <see cref="FlushRetention"/> in a loop of its own, because the volume
-/// may hang.
+/// may hang. While the AOF keeps its parts, INFO tells their lengths, and the volume is left alone.
 /// </summary>
 internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
 {
-    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
+    /// <summary>The supervisor offers its INFO every second, so this only counts while the supervisor hangs.</summary>
+    private static readonly TimeSpan s_longestInterval = TimeSpan.FromSeconds(1.2);
+
+    /// <summary>The planner counts its searches, so they must not follow each other faster.</summary>
+    private static readonly TimeSpan s_shortestInterval = TimeSpan.FromSeconds(0.8);
 
     private readonly Pod _pod = files.Pod;
     private readonly AofLinks _links = new(files.Pod, files.Data);
     private readonly Pause _pause = new(files.Pod.Time);
     private readonly SemaphoreSlim _lock = new(1, 1);
     private FlushState _state = FlushState.Initial;
+    private TimedInfo? _offered;
+    private long _lookedAt;
+
+    /// <summary>Null if the next look has to read the volume.</summary>
+    private FileLook? _look;
 
     /// <inheritdoc cref="AgentReply.Flushes"/>
     public IReadOnlyList<NotedFlush>? Flushes { get; private set; }
@@ -31,9 +41,18 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
     {
         while (true)
         {
-            await StepAsync();
-            await _pause.WaitAsync(s_interval);
+            await StepAsync(_offered);
+            await _pause.WaitAsync(s_longestInterval);
         }
+    }
+
+    /// <summary>Takes the next step with the supervisor's INFO, if that step is due.</summary>
+    public void Offer(TimedInfo info)
+    {
+        if (_pod.Time.GetElapsedTime(_lookedAt, info.AskedAt) < s_shortestInterval)
+            return;
+        _offered = info;
+        _pause.End();
     }
 
     public AgentReply Send(string id)
@@ -62,7 +81,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
     /// <summary>Looks at the server first, so that a flush of the last second counts as one before the call.</summary>
     private async Task<AgentReply> AfterLookAsync(Action change)
     {
-        await StepAsync();
+        await StepAsync(offered: null);
         return await LockedAsync(() =>
         {
             change();
@@ -71,14 +90,25 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
     }
 
     /// <summary>The server may be down, and a volume may have no hard links. Neither is this loop's concern.</summary>
-    private Task<InfoText?> StepAsync() => Requests.TryAsync(() => LockedAsync<InfoText?>(async () =>
+    private Task<InfoText?> StepAsync(TimedInfo? offered) => Requests.TryAsync(() => LockedAsync<InfoText?>(async () =>
     {
-        Flushes ??= _links.ReadKept();
+        try
+        {
+            Flushes ??= _links.ReadKept();
 
-        // The lengths of the parts come before INFO, so a flush of which INFO has no sign yet is beyond them.
-        var parts = _links.ReadParts();
-        var info = await server.InfoAsync("server", "memory", "persistence", "replication", "keyspace", "commandstats");
-        await ReviewKeptAsync(info);
+            // An older answer would look like a reset of the server's counters.
+            var info = offered?.AskedAt > _lookedAt ? offered.Info : await server.WatchAsync();
+            return await LookAsync(info);
+        }
+        finally
+        {
+            _lookedAt = _pod.Time.GetTimestamp();
+        }
+    }));
+
+    private async Task<InfoText> LookAsync(InfoText latest)
+    {
+        var (parts, info) = Extend(latest) ?? await ReadVolumeAsync(latest);
 
         // Between two runs of the server, a repair may have replaced a part by another file with its name.
         var isSameRun = info.Text("run_id") == _state.Before.Text("run_id");
@@ -93,7 +123,36 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         if (mayFollow && _state.Phase == FlushPhase.Watching)
             _links.Follow(parts);
         return info;
-    }));
+    }
+
+    /// <summary>The parts with the lengths for which this INFO vouches; null if the volume has to be read.</summary>
+    private (List<AofPart> Parts, InfoText Info)? Extend(InfoText info)
+    {
+        if (_look is not { } look || _pod.Time.GetElapsedTime(look.At) >= OwnedFolder.CheckInterval)
+            return null;
+        if (FlushPlanner.AppendedBytes(look.Info, info) is not { } appended)
+            return null;
+
+        if (info.Number("aof_current_size") != _state.Before.Number("aof_current_size"))
+            MakeRoom(look.ExtraBytes, info);
+        if (look.Parts is not [.. var earlier, var last])
+            return ([], info);
+        return ([.. earlier, last with { Length = last.Length + appended }], info);
+    }
+
+    /// <param name="earlier">An INFO from before the call.</param>
+    private async Task<(List<AofPart> Parts, InfoText Info)> ReadVolumeAsync(InfoText earlier)
+    {
+        // The lengths of the parts come before INFO, so a flush of which INFO has no sign yet is beyond them.
+        var parts = _links.ReadParts();
+        var info = await server.WatchAsync();
+        await ReviewKeptAsync();
+        var extraBytes = _links.ExtraBytes(Noted);
+        var hasKeptItsParts = FlushPlanner.AppendedBytes(earlier, info) is not null;
+        _look = hasKeptItsParts ? new FileLook(parts, info, extraBytes, _pod.Time.GetTimestamp()) : null;
+        MakeRoom(extraBytes, info);
+        return (parts, info);
+    }
 
     private async Task<FlushObservation> ObserveAsync(InfoText info)
     {
@@ -112,6 +171,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
         var linked = _links.Link(flush);
         var after = FlushRetention.Add(before, linked);
         Flushes = after;
+        _look = null;
         _links.Save(after[^1]);
         before.Except(after).ToList().ForEach(_links.Delete);
 
@@ -121,8 +181,8 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
             _pod.Log.Write(EventNames.Flush, $"{flush.Describe()}; {advice}");
     }
 
-    /// <summary>Gives up flushes that are too old, and files that are incomplete or take too much room.</summary>
-    private async Task ReviewKeptAsync(InfoText info)
+    /// <summary>Gives up flushes that are too old, and files that are incomplete.</summary>
+    private async Task ReviewKeptAsync()
     {
         var expired = Noted.Where(flush => _pod.Time.GetUtcNow() - flush.Time > NotedFlush.Lifetime).ToList();
         if (expired.Count > 0 && !await server.HasRestoreMarkerAsync())
@@ -130,8 +190,11 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
 
         foreach (var flush in Noted.Where(flush => flush.Parts.Count > 0 && !_links.AreComplete(flush)))
             GiveUp(flush, "the kept files are gone or incomplete");
+    }
 
-        var extra = _links.ExtraBytes(Noted);
+    /// <param name="extra">The bytes that only the kept flushes need.</param>
+    private void MakeRoom(long extra, InfoText info)
+    {
         var lacksRoom = extra > 0 && !FlushRetention.HasRoom(Disk(extra), info);
         if (lacksRoom && FlushRetention.LeastValuable(Noted, flush => _links.ExtraBytes([flush]) > 0) is { } least)
             GiveUp(least, "the volume needed the room");
@@ -149,6 +212,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
     /// <summary>The note stays, so that no restore mistakes an older copy for the newest.</summary>
     private void GiveUp(NotedFlush flush, string why)
     {
+        _look = null;
         _links.Delete(flush);
         Update(flush with { Parts = [], WhyNotKept = why });
     }
@@ -161,6 +225,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
 
     private void Forget(NotedFlush flush)
     {
+        _look = null;
         _links.Delete(flush);
         Flushes = [.. Noted.Where(other => other.Id != flush.Id)];
     }
@@ -183,4 +248,7 @@ internal sealed class FlushKeeper(ServerFiles files, LocalServer server)
             _lock.Release();
         }
     }
+
+    /// <summary>What was read from the volume, and the INFO that was asked for right afterwards.</summary>
+    private sealed record FileLook(List<AofPart> Parts, InfoText Info, long ExtraBytes, long At);
 }

@@ -13,8 +13,14 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
 {
     private const string Setting = "maxmemory";
 
+    /// <summary>The fields of INFO of which at least one changes with the server's markers.</summary>
+    private static readonly string[] s_tracesOfMarkers = ["run_id", "number_of_libraries", "used_memory_functions"];
+
+    private (string Traces, bool IsRestoring)? _marker;
+
     /// <summary>Raises or lowers maxmemory if that is due. A value that was changed by hand is left alone.</summary>
-    public async Task AdjustAsync()
+    /// <param name="info">The server's answer in this step; null if there was none.</param>
+    public async Task AdjustAsync(InfoText? info)
     {
         // The baseline remembers the raised value across restarts of the agent, and keeps it from counting as drift.
         if (files.State.DriftBaseline is not { } baseline || !baseline.Settings.TryGetValue(Setting, out var expected))
@@ -23,7 +29,7 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
         var declared = files.MaxMemory;
         var usual = $"{declared}";
         var raised = $"{RestoreHeadroom.Raise(declared)}";
-        var isRestoring = declared > 0 && await server.HasRestoreMarkerAsync();
+        var isRestoring = declared > 0 && await IsRestoringAsync(info);
         if (declared == 0 || (!isRestoring && expected != raised))
             return;
 
@@ -64,5 +70,16 @@ internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
     {
         await server.SendManyAsync([ServerMarker.Restore.Delete]);
         return AgentReply.Done;
+    }
+
+    private async Task<bool> IsRestoringAsync(InfoText? info)
+    {
+        if (info?.Text("number_of_libraries") is null or "")
+            return await server.HasRestoreMarkerAsync();
+
+        var traces = string.Join(' ', s_tracesOfMarkers.Select(info.Text));
+        if (_marker?.Traces != traces)
+            _marker = (traces, await server.HasRestoreMarkerAsync());
+        return _marker.Value.IsRestoring;
     }
 }

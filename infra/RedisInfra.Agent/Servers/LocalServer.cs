@@ -19,6 +19,10 @@ internal sealed class LocalServer(ServerFiles files)
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_asideTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The sections of the INFO that the supervisor shares with the loops that only watch.</summary>
+    private static readonly string[] s_watchedSections =
+        ["server", "memory", "persistence", "replication", "keyspace", "commandstats"];
+
     private readonly Pod _pod = files.Pod;
     private readonly Lock _connectLock = new();
     private readonly Silence _silence = new(files.Pod.Time);
@@ -46,6 +50,9 @@ internal sealed class LocalServer(ServerFiles files)
 
     public async Task<InfoText> InfoAsync(params string[] sections) =>
         InfoText.Parse((await SendAsync(["INFO", .. sections])).Text);
+
+    /// <summary>Asks for the same sections as <see cref="ObserveAsync"/>.</summary>
+    public Task<InfoText> WatchAsync() => InfoAsync(s_watchedSections);
 
     public async Task<ServerVersion> ReadVersionAsync() => ServerVersion.Of(await InfoAsync("server"));
 
@@ -193,7 +200,7 @@ internal sealed class LocalServer(ServerFiles files)
         var wasConnected = _connection is { IsOpen: true };
         try
         {
-            string[] sections = includesStats ? ["persistence", "stats"] : ["persistence"];
+            var sections = includesStats ? [.. s_watchedSections, "stats"] : s_watchedSections;
             return new ServerObservation.Answering(await InfoAsync(sections));
         }
         catch (RedisErrorException refusal)
@@ -290,3 +297,6 @@ internal sealed class LocalServer(ServerFiles files)
     private Task<IRedisConnection> OpenAsync(Login login) =>
         _pod.Network.ConnectToRedisAsync(Socket, "the server", login, tls: null, CancellationToken.None);
 }
+
+/// <param name="AskedAt">A timestamp from before the question was sent.</param>
+internal sealed record TimedInfo(InfoText Info, long AskedAt);

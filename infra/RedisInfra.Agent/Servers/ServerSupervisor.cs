@@ -24,6 +24,7 @@ internal class ServerSupervisor : RedisSupervisor
     private readonly FlushKeeper _flushes;
     private readonly MemoryGuard? _guard;
     private State _state;
+    private InfoText? _latestInfo;
 
     public ServerSupervisor(Pod pod, ServerKind kind, ServerPlanner planner) : base(pod, kind)
     {
@@ -49,6 +50,12 @@ internal class ServerSupervisor : RedisSupervisor
         Damage = Damage,
         FailedToLoad = Files.State.FailedToLoad,
     };
+
+    /// <summary>
+    /// What a server needs in order to load this data; null unless the server has loaded all of the data.
+    /// </summary>
+    public DataNeeds? Needs =>
+        _state.Decision.IsReady && _latestInfo is { IsLoading: false } info ? DataNeeds.From(info) : null;
 
     protected LagWatch Lag { get; }
 
@@ -98,17 +105,6 @@ internal class ServerSupervisor : RedisSupervisor
     }
 
     public override Task<string> GetMetricsAsync() => Task.FromResult(_guard?.Metrics ?? "");
-
-    /// <summary>
-    /// What a server needs in order to load this data; null unless the server has loaded all of the data.
-    /// </summary>
-    public async Task<DataNeeds?> MeasureNeedsAsync()
-    {
-        if (!_state.Decision.IsReady)
-            return null;
-        var info = await Server.InfoAsync("server", "memory", "persistence", "keyspace");
-        return info.IsLoading ? null : DataNeeds.From(info);
-    }
 
     protected override async Task<HealthReport> CheckHealthAsync()
     {
@@ -165,9 +161,12 @@ internal class ServerSupervisor : RedisSupervisor
     {
         _guard?.Wake();
         var isSampleDue = Health.IsSampleDue;
+        var askedAt = Pod.Time.GetTimestamp();
         var server = await Server.ObserveAsync(includesStats: isSampleDue);
-        if (server is ServerObservation.Answering { Persistence: var info })
+        var info = _latestInfo = (server as ServerObservation.Answering)?.Info;
+        if (info is not null)
         {
+            _flushes.Offer(new(info, askedAt));
             if (isSampleDue)
                 Health.AddSample(info);
             if (ServerPlanner.HasDisabledAof(Files.State, info))
@@ -195,7 +194,7 @@ internal class ServerSupervisor : RedisSupervisor
         if (decision.Step == ServerStep.Serve)
         {
             await SaveFenceAsync();
-            await _headroom.AdjustAsync();
+            await _headroom.AdjustAsync(info);
         }
 
         return decision.Step switch
@@ -223,7 +222,7 @@ internal class ServerSupervisor : RedisSupervisor
     /// <summary>The supervisors of topologies with replicas record the roles of a running server themselves.</summary>
     private void NoteRole(ServerObservation server)
     {
-        var hasLoaded = server is ServerObservation.Answering { Persistence.IsLoading: false };
+        var hasLoaded = server is ServerObservation.Answering { Info.IsLoading: false };
         if (server is ServerObservation.Waiting or ServerObservation.Absent)
             Pod.Events.NoteRole(RoleChange.Ended(Pod.IsLeaving));
         else if (Files.Kind == ServerKind.Server && hasLoaded)

@@ -11,12 +11,21 @@ namespace RedisInfra.Agent.Storage;
 /// <param name="record">The file with the folder's record. Only a holder of the lease writes it.</param>
 internal sealed class FolderLease(Pod pod, string parent, string record)
 {
+    /// <summary>
+    /// The holder lists the folder long before another pod could take a stray file in it for an expired lease.
+    /// </summary>
+    private const int RenewalsPerListing = 5;
+
     private readonly IFiles _files = pod.Files;
     private readonly string _podUid = pod.Variable(PodLayout.PodUid);
     private readonly string _folder = $"{parent}/lease";
     private string? _lastSeen;
     private int _unchangedChecks;
     private bool _wasHeld;
+
+    /// <summary>The name that this agent has last given to its own lease; null if it holds none.</summary>
+    private string? _own;
+    private int _renewals;
 
     public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid;
 
@@ -26,6 +35,10 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
     /// <exception cref="IOException">Another agent was faster, or the volume can't be written.</exception>
     public LeaseStep Advance(bool isFolderInUse, bool mayAcquire)
     {
+        if (++_renewals % RenewalsPerListing != 0 && TryRenewByName())
+            return LeaseStep.Renew;
+
+        _own = null;
         var lease = Read();
         _unchangedChecks = lease == _lastSeen ? _unchangedChecks + 1 : 0;
         _lastSeen = lease;
@@ -67,6 +80,22 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
         return false;
     }
 
+    /// <summary>The rename fails if another pod has taken the lease, or if somebody has deleted it.</summary>
+    private bool TryRenewByName()
+    {
+        if (_own is null)
+            return false;
+        try
+        {
+            Rename(_own, _podUid);
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
     private bool IsHeldByOther(string? lease)
     {
         var holder = lease is null ? LeasePlanner.Nobody : LeasePlanner.HolderOf(lease);
@@ -100,9 +129,16 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
     {
         var next = LeasePlanner.NextName(lease, holder);
         var leftovers = Names().Where(name => name != lease && name != next).ToList();
-        _files.Move($"{_folder}/{lease}", $"{_folder}/{next}");
+        Rename(lease, holder);
         foreach (var name in leftovers)
             _files.Delete($"{_folder}/{name}");
+    }
+
+    private void Rename(string lease, string holder)
+    {
+        var next = LeasePlanner.NextName(lease, holder);
+        _files.Move($"{_folder}/{lease}", $"{_folder}/{next}");
+        _own = holder == _podUid ? next : null;
     }
 
     /// <summary>

@@ -11,6 +11,9 @@ namespace RedisInfra.Agent.Storage;
 /// <summary>A data folder that outlives the pod, with its record and its lease.</summary>
 internal sealed class OwnedFolder
 {
+    /// <summary>How often an agent reads files on the volume that it has no reason to think have changed.</summary>
+    public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(30);
+
     /// <summary>The files and folders that Redis or ZooKeeper would load.</summary>
     private static readonly string[] s_data =
         ["dump.rdb", "appendonly.aof", "appendonlydir", "nodes.conf", "version-2"];
@@ -58,9 +61,14 @@ internal sealed class OwnedFolder
     /// copy of the Kubernetes objects in another namespace owns no folder.
     /// </summary>
     /// <exception cref="IOException">The assignment is unreadable.</exception>
-    public static FolderAssignment? ReadAssignment(Pod pod)
+    public static FolderAssignment? ReadAssignment(Pod pod) => ParseAssignment(pod, ReadAssignmentText(pod));
+
+    public static string? ReadAssignmentText(Pod pod) =>
+        pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
+
+    /// <inheritdoc cref="ReadAssignment" path="/exception"/>
+    public static FolderAssignment? ParseAssignment(Pod pod, string? json)
     {
-        var json = pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
         var assignment = Document.Read<FolderAssignment>(json)
             .OrFail("run redisinfra up, because the Secret that assigns the data folders");
         if (assignment is null)

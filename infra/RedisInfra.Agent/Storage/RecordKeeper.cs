@@ -12,6 +12,9 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(2);
 
+    /// <summary>The last look at the volume; null if it has left a record outdated.</summary>
+    private Look? _look;
+
     public async Task RunAsync()
     {
         var pause = new Pause(pod.Time);
@@ -20,20 +23,33 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
             await pause.WaitAsync(s_interval);
             try
             {
-                var needs = server is ServerSupervisor redis ? await redis.MeasureNeedsAsync() : null;
-                if (OwnedFolder.ReadAssignment(pod) is not { } assignment)
-                    continue;
-                foreach (var folder in folders)
-                    Update(folder, assignment, needs);
+                Step();
             }
             catch (Exception exception) when (Supervisor.IsExpected(exception))
             {
-                // The volume is full, or the server has just stopped. The next round tries again.
+                // The volume is full. The next round tries again.
             }
         }
     }
 
-    private static void Update(OwnedFolder folder, FolderAssignment assignment, DataNeeds? needs)
+    private void Step()
+    {
+        var needs = (server as ServerSupervisor)?.Needs;
+        var text = OwnedFolder.ReadAssignmentText(pod);
+        var isUnchanged = _look is { } look && look.Assignment == text
+            && pod.Time.GetElapsedTime(look.At) < OwnedFolder.CheckInterval
+            && !look.Records.Any(record => needs?.DiffersFrom(record.Needs) is true);
+        if (isUnchanged || OwnedFolder.ParseAssignment(pod, text) is not { } assignment)
+            return;
+
+        _look = null;
+        var records = folders.Select(folder => Update(folder, assignment, needs)).OfType<FolderRecord>().ToList();
+        if (records.Count == folders.Count)
+            _look = new Look(text, records, pod.Time.GetTimestamp());
+    }
+
+    /// <returns>The record if it was up to date already; otherwise null.</returns>
+    private static FolderRecord? Update(OwnedFolder folder, FolderAssignment assignment, DataNeeds? needs)
     {
         var record = folder.ReadRecord().Value;
         if (record is null)
@@ -41,7 +57,7 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
             // Somebody has deleted or damaged the record under the running server.
             if (folder.Lease.IsOwn)
                 folder.Claim(assignment, needs);
-            return;
+            return null;
         }
 
         var hasSameMembers = assignment.Members.SequenceEqual(record.Members ?? []);
@@ -52,7 +68,12 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
             Members = hasSameMembers ? record.Members : assignment.Members,
             Needs = needs is not null && needs.DiffersFrom(record.Needs) ? needs : record.Needs,
         };
-        if (current != record && folder.Lease.IsOwn)
+        if (current == record)
+            return record;
+        if (folder.Lease.IsOwn)
             folder.Write(current);
+        return null;
     }
+
+    private sealed record Look(string? Assignment, List<FolderRecord> Records, long At);
 }

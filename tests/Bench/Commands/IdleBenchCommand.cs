@@ -75,7 +75,7 @@ internal static class IdleBenchCommand
         string[] numbers =
         [
             "pods", "% of a core, each", "of it in its containers", "new processes/s", $"of {IdleKind.ExecProbes}",
-            $"of {IdleKind.TcpProbes}", "% without them", "agent, MB",
+            $"of {IdleKind.TcpProbes}", "% without them", "agent, MB", "agent, of its server",
         ];
         foreach (var number in numbers)
             table.AddColumn(new TableColumn(number).RightAligned());
@@ -86,7 +86,8 @@ internal static class IdleBenchCommand
                 cost.Name, $"{cost.Pods}", Number(cost.Percent, "0.0"), Number(cost.PercentInside, "0.0"),
                 Number(cost.ProcessesPerSecond, "0"), Ratio(IdleKind.ExecProbes), Ratio(IdleKind.TcpProbes),
                 Number(100 * (cost.Without.Busy / cost.Without.Elapsed), "0"),
-                cost.AgentBytes is { } bytes ? Number(bytes / 1e6, "0.0") : "");
+                cost.AgentBytes is { } bytes ? Number(bytes / 1e6, "0.0") : "",
+                cost.AgentShare is { } share ? Number(share, "0.0x") : "");
 
             string Ratio(string name) => costs.FirstOrDefault(other => other.Name == name) is { } other
                 ? Number(cost.Percent / other.Percent, "0.00x") : "";

@@ -24,14 +24,24 @@ internal sealed class IdleBench(TimeSpan time)
 
     public async Task<IdleCost> MeasureAsync(IdleKind kind, CancellationToken cancellationToken)
     {
-        var without = await WatchAsync(cancellationToken);
+        await Task.Delay(s_settling, cancellationToken);
+        var without = await MachineWork.WatchAsync(time, cancellationToken);
         await KubectlAsync(["create", "namespace", Namespace], cancellationToken);
         try
         {
             await DeployAsync(kind, cancellationToken);
-            var with = await WatchAsync(cancellationToken);
+            await Task.Delay(s_settling, cancellationToken);
+            var before = ServerTimes();
+            var with = await MachineWork.WatchAsync(time, cancellationToken);
+            var after = ServerTimes();
             var pods = await KubectlAsync(["get", "pods", "-n", Namespace, "-o", "name"], cancellationToken);
-            return new IdleCost(kind.Name, pods.Split('\n').Length, without, with) { AgentBytes = AgentBytes() };
+            return new IdleCost(kind.Name, pods.Split('\n').Length, without, with)
+            {
+                AgentBytes = AgentBytes(),
+                AgentShare = after.Servers > before.Servers && after.Agents > before.Agents
+                    ? (after.Agents - before.Agents) / (after.Servers - before.Servers)
+                    : null,
+            };
         }
         finally
         {
@@ -50,6 +60,22 @@ internal sealed class IdleBench(TimeSpan time)
         where line.StartsWith(Private, StringComparison.Ordinal)
         select (long?)(1024 * long.Parse(line[Private.Length..^"kB".Length], CultureInfo.InvariantCulture))).Max();
 
+    /// <summary>The CPU time of all Redis servers with data, and of their agents, in clock ticks.</summary>
+    private static (double Agents, double Servers) ServerTimes()
+    {
+        string[] kinds = ["server", "member", "cluster"];
+        return (
+            TicksOf(command => kinds.Any(kind => command.Contains($"{PodLayout.AgentProgram}\0{kind}\0"))),
+            TicksOf(command => command.Split(' ')[0].EndsWith("redis-server") && !command.Contains("sentinel")));
+
+        // After the name of the process, the user time is the 12th field, and the system time the 13th.
+        static double TicksOf(Func<string, bool> matches) => (
+            from folder in Directory.EnumerateDirectories("/proc")
+            where matches(Read($"{folder}/cmdline"))
+            from field in Read($"{folder}/stat").Split(") ")[^1].Split(' ').Skip(11).Take(2)
+            select double.Parse(field, CultureInfo.InvariantCulture)).Sum();
+    }
+
     private static string Read(string file)
     {
         try
@@ -60,12 +86,6 @@ internal sealed class IdleBench(TimeSpan time)
         {
             return ""; // It isn't a process, or it has just ended.
         }
-    }
-
-    private async Task<MachineWork> WatchAsync(CancellationToken cancellationToken)
-    {
-        await Task.Delay(s_settling, cancellationToken);
-        return await MachineWork.WatchAsync(time, cancellationToken);
     }
 
     private async Task DeployAsync(IdleKind kind, CancellationToken cancellationToken)

@@ -16,6 +16,9 @@ internal sealed record IdleCost(string Name, int Pods, MachineWork Without, Mach
     /// <summary>The most private memory that an agent has, in bytes; null without agents.</summary>
     public long? AgentBytes { get; init; }
 
+    /// <summary>The CPU time of agents, as a multiple of their Redis servers'; null without such servers.</summary>
+    public double? AgentShare { get; init; }
+
     /// <summary>Started for all these pods.</summary>
     public double ProcessesPerSecond =>
         With.Processes / With.Elapsed.TotalSeconds - Without.Processes / Without.Elapsed.TotalSeconds;

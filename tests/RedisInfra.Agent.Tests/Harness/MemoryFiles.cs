@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Pods;
@@ -17,6 +18,9 @@ internal sealed class MemoryFiles(World world) : IFiles
 
     public bool IsFull => world.Now < FullUntil;
 
+    /// <summary>The agent's calls that have reached the data volume, by the name of the method.</summary>
+    public Dictionary<string, int> VolumeCalls { get; } = [];
+
     public MemoryFile? Find(string path) => At(path).GetValueOrDefault(path);
 
     /// <summary>Writes a file as the server or the kubelet, for which the volume is never full.</summary>
@@ -26,20 +30,21 @@ internal sealed class MemoryFiles(World world) : IFiles
 
     public bool Exists(string path)
     {
+        Count(path);
         var isFolder = Path.GetFileName(path.AsSpan()) is "appendonlydir" or "conf" or "version-2";
         return isFolder ? PathsIn(path).Count > 0 : EntryOf(path) is not null;
     }
 
-    public string? Read(string path) => EntryOf(path) is null ? null : At(path)[path].Text;
+    public string? Read(string path) => EntryOf(Count(path)) is null ? null : At(path)[path].Text;
 
-    public Stream OpenRead(string path) => new MemoryStream(Encoding.Latin1.GetBytes(At(path)[path].Text));
+    public Stream OpenRead(string path) => new MemoryStream(Encoding.Latin1.GetBytes(At(Count(path))[path].Text));
 
     public string? ReadLink(string path) => Read(path);
 
     public IReadOnlyList<FileEntry> List(string folder)
     {
         List<FileEntry> entries = [];
-        foreach (var path in PathsIn(folder))
+        foreach (var path in PathsIn(Count(folder)))
         {
             var slash = path.IndexOf('/', folder.Length + 1);
             var entry = slash < 0 ? EntryOf(path) : new FileEntry(path[..slash], IsFolder: true, 0, default);
@@ -80,6 +85,9 @@ internal sealed class MemoryFiles(World world) : IFiles
 
     public void Move(string source, string destination)
     {
+        // A lease is a file, and its holder relies on this failure. An empty folder doesn't exist here.
+        if (Find(Count(source)) is null && source.Contains("/lease/", StringComparison.Ordinal))
+            throw new FileNotFoundException(source);
         foreach (var path in PathsIn(source).Append(source))
         {
             if (At(path).Remove(path, out var file))
@@ -93,7 +101,14 @@ internal sealed class MemoryFiles(World world) : IFiles
     {
     }
 
-    public void DeleteFolder(string path, bool recursive) => PathsIn(path).ForEach(Delete);
+    public void DeleteFolder(string path, bool recursive) => PathsIn(Count(path)).ForEach(Delete);
+
+    private string Count(string path, [CallerMemberName] string method = "")
+    {
+        if (IsOnVolume(path))
+            VolumeCalls[method] = VolumeCalls.GetValueOrDefault(method) + 1;
+        return path;
+    }
 
     private Dictionary<string, MemoryFile> At(string path) =>
         Export is not null && IsOnVolume(path) ? Export._files : _files;

@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -22,6 +23,9 @@ internal sealed class StandaloneServer : SimulatedPod
 
     public bool Serves => IsStarted && !IsFrozen && _memory.Writes is not null && Settings["port"] != "0";
 
+    /// <summary>Whether the folder has an owner and a lease, from the next start of the agent on.</summary>
+    public bool HasOwnedFolder { get; set; }
+
     public override bool HasAofOpen => HasAof;
 
     private bool HasAof => IsStarted && Settings["appendonly"] == "yes";
@@ -43,6 +47,13 @@ internal sealed class StandaloneServer : SimulatedPod
         if (HasAof && !_memory.IsRewriting)
             _volume.SaveAof(new(_memory.Writes.Value), bytes: 1 + _memory.Writes.Value);
     }
+
+    public override string? Variable(string name) => name switch
+    {
+        PodLayout.OwnedFolders when HasOwnedFolder => PodLayout.DataFolder,
+        PodLayout.PodUid => "uid",
+        _ => null,
+    };
 
     /// <summary>A crash excuses lost writes, but a kill by the agent doesn't.</summary>
     public override void KillServer()
@@ -78,6 +89,7 @@ internal sealed class StandaloneServer : SimulatedPod
     protected override string Info(string section) => $"""
         loading:{Flag(_memory.Writes is null)}
         aof_enabled:{Flag(HasAof)}
+        aof_current_size:{1 + _memory.Writes}
         aof_last_write_status:ok
         aof_rewrite_in_progress:{Flag(_memory.IsRewriting && !Files.IsFull)}
         aof_last_bgrewrite_status:{(_memory.IsRewriting && Files.IsFull ? "err" : "ok")}

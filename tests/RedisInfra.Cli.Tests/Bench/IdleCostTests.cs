@@ -17,15 +17,15 @@ public class IdleCostTests
         var cluster = new IdleCost(
             "cluster", 6, Work(busySeconds: 1, podSeconds: 0, processes: 20),
             Work(busySeconds: 4, podSeconds: 1.5, processes: 350))
-        { AgentBytes = 11_100_000 };
+        { AgentBytes = 11_100_000, AgentShare = 1.84 };
 
         var output = new StringWriter();
         Terminal.Plain(output).Write(IdleBenchCommand.ToTable([plain, cluster]));
 
         var rows = output.ToString().Split('\n').Where(line => line.Contains(" │ ", StringComparison.Ordinal))
             .Select(line => line.Split('│', StringSplitOptions.TrimEntries)[1..^1]).ToList();
-        Assert.Equal(["tcp-probes", "5", "2.0", "1.0", "0", "", "1.00x", "10", ""], rows[1]);
-        Assert.Equal(["cluster", "6", "5.0", "2.5", "33", "", "2.50x", "10", "11.1"], rows[2]);
+        Assert.Equal(["tcp-probes", "5", "2.0", "1.0", "0", "", "1.00x", "10", "", ""], rows[1]);
+        Assert.Equal(["cluster", "6", "5.0", "2.5", "33", "", "2.50x", "10", "11.1", "1.8x"], rows[2]);
     }
 
     /// <summary>Ten seconds of two processors. What the kernel sampled of processes isn't taken.</summary>

@@ -54,6 +54,10 @@ internal static class FlushPlanner
     private static readonly string[] s_fieldExpiries =
         ["hexpire", "hpexpire", "hexpireat", "hpexpireat", "hsetex", "hgetex"];
 
+    /// <summary>The fields of INFO of which at least one changes when the AOF gets other parts.</summary>
+    private static readonly string[] s_aofIdentity =
+        ["run_id", "master_replid", "aof_enabled", "aof_rewrites", "aof_base_size"];
+
     public static FlushState Expect(FlushState state, DateTimeOffset now) =>
         state with { ExpectedUntil = now + s_announcementLifetime };
 
@@ -92,6 +96,18 @@ internal static class FlushPlanner
     /// <summary>Whether the next part of the AOF will continue the current ones, unlike after a full sync.</summary>
     public static bool HasContinuousAof(InfoText info) =>
         info.Number("aof_enabled") == 1 && !info.IsLoading && info.Text("master_link_status") != "down";
+
+    /// <summary>The bytes by which the last part of the AOF has grown; null if only the files can tell.</summary>
+    public static long? AppendedBytes(InfoText before, InfoText now)
+    {
+        var hasSameParts = IsSettled(before) && IsSettled(now)
+            && s_aofIdentity.All(field => before.Text(field) == now.Text(field));
+        var appended = now.Number("aof_current_size") - before.Number("aof_current_size");
+        return hasSameParts && appended >= 0 ? appended : null;
+
+        static bool IsSettled(InfoText info) =>
+            !info.IsLoading && info.Number("aof_rewrite_in_progress") + info.Number("aof_rewrite_scheduled") == 0;
+    }
 
     /// <summary>Compares two answers to INFO. A restart or CONFIG RESETSTAT resets the counters.</summary>
     private static long CountFlushes(InfoText before, InfoText now)

@@ -28,6 +28,6 @@ public abstract record ServerObservation
     public sealed record Refusing(string Error) : ServerObservation;
 
     /// <summary>The server answers.</summary>
-    /// <param name="Persistence">Its answer to INFO persistence.</param>
-    public sealed record Answering(InfoText Persistence) : ServerObservation;
+    /// <param name="Info">Its answer to INFO, with at least the section persistence.</param>
+    public sealed record Answering(InfoText Info) : ServerObservation;
 }

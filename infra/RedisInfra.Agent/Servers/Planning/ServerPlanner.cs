@@ -38,7 +38,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             ServerObservation.Waiting or ServerObservation.Absent => PlanStart(server, state, check, files(), copy),
             ServerObservation.Unreachable unreachable => PlanUnreachable(unreachable, state, copy),
             ServerObservation.Refusing refusing => PlanRefusing(refusing.Error, state),
-            ServerObservation.Answering answering => PlanAnswering(answering.Persistence, state, files),
+            ServerObservation.Answering answering => PlanAnswering(answering.Info, state, files),
             _ => Wait("the server starts or stops"),
         };
 
