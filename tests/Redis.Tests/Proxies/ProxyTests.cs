@@ -58,6 +58,27 @@ public sealed partial class ProxyTests : IAsyncLifetime
         await StartAsync(new TwemproxyPoolArgs { Pools = [.. rings] });
     }
 
+    /// <summary>A few servers have all names. The larger heap is what .NET takes of the default of 64Mi.</summary>
+    [Theory]
+    [InlineData(ShardLayout.MaxCount / 2, 24)]
+    [InlineData(ShardLayout.MaxCount, 48)]
+    public async Task Start_ManyShards_NeedsMemoryInProportion(int shards, int heapMebibytes)
+    {
+        await StartShardsAsync(4);
+        var args = Args();
+        args.Pools[0].Shards = shards;
+        // The stored ring has as many bytes as one with the names of pods.
+        var servers = Enumerable.Range(0, shards).Select(shard => new RingServer(
+            $"cache-alpha-{shard}".PadRight(45, 'x'), "127.0.0.1", _servers[shard % _servers.Count].Port, 1));
+        await SayAsync(new RingFence(1, IsClosed: false, new RingPool("alpha", [.. servers]), Other: null), 0, 1, 2, 3);
+        _pod.Environment["DOTNET_GCHeapHardLimit"] = $"{heapMebibytes << 20:x}";
+
+        await StartAsync(args);
+
+        Assert.Equal("OK", await CliAsync("SET", "key", "value"));
+        Assert.Equal(AgentOutcome.Done, await FollowAsync(isClosed: false));
+    }
+
     [Fact]
     public async Task Start_WhatNutcrackerRefuses_IsNeverReady()
     {
@@ -238,9 +259,9 @@ public sealed partial class ProxyTests : IAsyncLifetime
     /// <summary>nutcracker.yml, with the servers here in the place of the pods.</summary>
     private string Config(TwemproxyPoolArgs args) => Shard().Replace(
         NutcrackerConfig.Render(RingLayout.AllOf("cache", args), "shards"),
-        match => $"127.0.0.1:{_servers[(match.Groups[1].Value[0] - '0') % _servers.Count].Port}");
+        match => $"127.0.0.1:{_servers[int.Parse(match.Groups[1].Value) % _servers.Count].Port}");
 
-    [GeneratedRegex(@"cache-\w+-(\d)\.shards\.:6379")]
+    [GeneratedRegex(@"cache-\w+-(\d+)\.shards\.:6379")]
     private static partial Regex Shard();
 
     private async Task StartAsync(TwemproxyPoolArgs args)
