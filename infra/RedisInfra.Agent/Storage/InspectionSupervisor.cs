@@ -8,9 +8,12 @@ internal sealed class InspectionSupervisor(Pod pod) : Supervisor(pod)
 {
     public override AgentStatus Status { get; } = new(true, "the pod only inspects data folders");
 
-    public override Task<AgentReply> AnswerAsync(AgentCall call) => call is AgentCall.DescribeFolders
-        ? OwnedFolder.DescribeAsync(OwnedFolder.FindAll(Pod), areAccepted: false)
-        : base.AnswerAsync(call);
+    public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
+    {
+        AgentCall.DescribeFolders { Members: { } members } => OwnedFolder.DescribeExportAsync(Pod, members),
+        AgentCall.DescribeFolders => OwnedFolder.DescribeAsync(OwnedFolder.FindAll(Pod), areAccepted: false),
+        _ => base.AnswerAsync(call),
+    };
 
     protected override Task<TimeSpan> StepAsync() => Task.FromResult(ServingInterval);
 }

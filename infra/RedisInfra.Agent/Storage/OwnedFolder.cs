@@ -31,11 +31,13 @@ internal sealed class OwnedFolder
     /// </summary>
     private readonly string _ownFiles;
 
-    private OwnedFolder(Pod pod, string mountPath)
+    /// <param name="other">The member whose folder is below the mount; null if the mount is this pod's folder.</param>
+    private OwnedFolder(Pod pod, string mountPath, string? other = null)
     {
         _pod = pod;
         _mountPath = mountPath;
-        _path = pod.PathOf(mountPath);
+        _path = pod.PathOf(other is null ? mountPath : $"{mountPath}/{other}");
+        Member = other ?? pod.Variable(PodLayout.Member);
         _ownFiles = $"{_path}/.redisinfra";
         Lease = new(pod, _ownFiles, RecordFile);
     }
@@ -44,8 +46,7 @@ internal sealed class OwnedFolder
 
     public string EventsPath => $"{_ownFiles}/{EventFile.Name}";
 
-    /// <summary>The member that this pod runs.</summary>
-    private string Member => _pod.Variable(PodLayout.Member);
+    private string Member { get; }
 
     private string RecordFile => $"{_ownFiles}/owner.json";
 
@@ -55,6 +56,19 @@ internal sealed class OwnedFolder
         .. pod.Variable(PodLayout.OwnedFolders).Split(':', StringSplitOptions.RemoveEmptyEntries)
             .Select(path => new OwnedFolder(pod, path)),
     ];
+
+    /// <summary>Describes the folders of members on an export that this pod mounts as a whole.</summary>
+    /// <exception cref="IOException">The export can't be read.</exception>
+    public static async Task<AgentReply> DescribeExportAsync(Pod pod, IReadOnlyList<string> members)
+    {
+        var existing = pod.Files.List(pod.PathOf(PodLayout.DataFolder)).Select(entry => entry.Name);
+        var folders = members.Intersect(existing).Select(member => new OwnedFolder(pod, PodLayout.DataFolder, member));
+        var found = (await DescribeAsync(folders, areAccepted: false)).Folders!.ToDictionary(report => report.Member);
+        return AgentReply.Done with
+        {
+            Folders = [.. members.Select(member => found.GetValueOrDefault(member, new(member, PodLayout.DataFolder)))],
+        };
+    }
 
     /// <summary>
     /// Reads the mounted assignment; null if there is none. The owner's namespace is set to this pod's namespace, so a

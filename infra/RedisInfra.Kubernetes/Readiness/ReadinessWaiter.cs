@@ -41,7 +41,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 if (state.IsReady || _options.IsDone(live))
                     return live;
 
-                progress.Update(state);
+                var reportAt = progress.Update(state, elapsed);
                 var (expired, due) = clock.Update(state.Reasons, elapsed);
                 if (expired.Count > 0 || elapsed >= timeout)
                     throw await GiveUpAsync(live, state, expired, timeout, cancellationToken);
@@ -51,6 +51,8 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 var adviceAt = ReadinessRules.UsualLoadBalancerDelay;
                 if (elapsed < adviceAt && adviceAt < next)
                     next = adviceAt;
+                if (reportAt < next)
+                    next = reportAt.Value;
             }
             else if (elapsed >= timeout)
             {
@@ -114,24 +116,41 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
     }
 }
 
-/// <summary>Reports progress, and each reason once. A reason is no warning, because most end by themselves.</summary>
+/// <summary>
+/// Reports progress, and each reason once. A reason is no warning, because most end by themselves. With many pods,
+/// only the first few of each kind are named, and the counts come at intervals.
+/// </summary>
 internal sealed class ProgressReport(Action<string>? report)
 {
-    private readonly HashSet<(ReasonKind, string)> _reported = [];
-    private string _last = "";
+    private const int MaxNamedPerKind = 6;
+    private const int SummariesWithoutPause = 8;
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(10);
 
-    public void Update(ReadinessState state)
+    private readonly HashSet<(ReasonKind Kind, string About)> _reported = [];
+    private string _last = "";
+    private int _summaries;
+    private TimeSpan _reportedAt;
+
+    /// <param name="elapsed">The time since the wait began.</param>
+    /// <returns>The time at which a summary that was held back is due; null if there is none.</returns>
+    public TimeSpan? Update(ReadinessState state, TimeSpan elapsed)
     {
         foreach (var reason in state.Reasons)
         {
-            if (_reported.Add((reason.Kind, reason.About)))
+            var hasRoom = _reported.Count(reported => reported.Kind == reason.Kind) < MaxNamedPerKind;
+            if (hasRoom && _reported.Add((reason.Kind, reason.About)))
                 report?.Invoke($"{NotReadyReason.ProgressPrefix}{reason}");
         }
 
-        if (state.Summary != _last)
-        {
-            _last = state.Summary;
-            report?.Invoke(state.Summary);
-        }
+        if (state.Summary == _last)
+            return null;
+        if (_summaries >= SummariesWithoutPause && elapsed < _reportedAt + s_interval)
+            return _reportedAt + s_interval;
+
+        _last = state.Summary;
+        _summaries++;
+        _reportedAt = elapsed;
+        report?.Invoke(state.Summary);
+        return null;
     }
 }

@@ -64,13 +64,17 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
             (await environment.CallAsync(client, pod, new AgentCall.DescribeFolders(), cancellationToken)).Folders;
     }
 
-    /// <summary>Runs a pod for each member that is about to start on an existing volume, and plans.</summary>
+    /// <summary>Runs a pod for each existing volume on which members are about to start, and plans.</summary>
     /// <exception cref="DiagnosticException">A folder can't be read.</exception>
     public async Task<FolderPlan> PlanAsync(
         FolderObservation observation, Action<string> report, CancellationToken cancellationToken)
     {
+        var sharesExport = inputs.Spec.Volumes is [{ SharedClaim: not null }]
+            && observation.Uninspected.Count > 1 && InspectionPod.SharesExport(inputs.Pod, Namespace);
         var inspected = await Concurrently.SelectAsync(
-            observation.Uninspected, found => InspectAsync(found.Member, found.Pvcs, report, cancellationToken));
+            observation.Uninspected.GroupBy(found => sharesExport ? "" : found.Member),
+            volume => InspectAsync(
+                [.. volume.Select(found => found.Member)], volume.First().Pvcs, report, cancellationToken));
         List<FolderReport> folders =
             [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
 
@@ -163,22 +167,23 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
     }
 
     private async Task<IReadOnlyList<FolderReport>> InspectAsync(
-        string member, IReadOnlyDictionary<string, string> pvcs, Action<string> report,
+        List<string> members, IReadOnlyDictionary<string, string> pvcs, Action<string> report,
         CancellationToken cancellationToken)
     {
-        var pod = InspectionPod.Create(inputs.Pod, Namespace, member, pvcs);
+        var call = new AgentCall.DescribeFolders { Members = members.Count > 1 ? members : null };
+        var pod = InspectionPod.Create(inputs.Pod, Namespace, members[0], pvcs, mountsExport: members.Count > 1);
         var declared = inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>();
         var testPod = new TestPod(environment, inputs.Kubernetes, client, inputs.StartTimeout);
         var (reply, failure) = await testPod.CallAsync(
-            pod, deadline => client.AskAgentAsync(declared, new AgentCall.DescribeFolders(), deadline), report,
-            cancellationToken);
+            pod, deadline => client.AskAgentAsync(declared, call, deadline), report, cancellationToken);
         if (reply?.Folders is { } folders)
             return folders;
 
         var reason = (failure ?? reply!.Message).TrimEnd('.');
         throw new DiagnosticException(DataErrors.TestPodFailed.At(
             inputs.Subject,
-            $"{member} would start on an existing volume, and the pod that reads that volume has failed: {reason}.",
+            $"{Amounts.List(members, Amounts.MaxNamed)} would start on an existing volume, and the pod that reads that "
+            + $"volume has failed: {reason}.",
             remedy: "No server was started on that volume. Correct the cause, and run up again."));
     }
 }

@@ -18,8 +18,10 @@ internal static class InspectionPod
         ["set", "ips", PodLayout.Founded, PodLayout.Assignment, PodLayout.Zones];
 
     /// <param name="pvcs">The member's PVCs that have a volume, by the name under which the pod mounts them.</param>
+    /// <param name="mountsExport">Whether the agent mounts the whole export instead of the member's folder.</param>
     public static JsonObject Create(
-        DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> pvcs)
+        DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> pvcs,
+        bool mountsExport)
     {
         var pod = declared.AsPod(@namespace, $"{member}-inspect");
         var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
@@ -27,6 +29,8 @@ internal static class InspectionPod
 
         var spec = pod["spec"]!.AsObject();
         var agent = Inspector(DeclaredPod.AgentOf(spec)!);
+        if (mountsExport)
+            FoldersOnExport(agent).Single().Remove("subPathExpr");
         var before = DeclaredPod.Items(spec["initContainers"]).Where(CreatesNfsFolder)
             .Select(container => container.DeepClone().AsObject()).ToList();
         List<JsonObject> containers = [.. before, agent];
@@ -39,6 +43,17 @@ internal static class InspectionPod
         spec["containers"] = new JsonArray(agent);
         return pod;
     }
+
+    /// <summary>Whether each member has one folder, with its own name, on an export that all members share.</summary>
+    public static bool SharesExport(DeclaredPod declared, string @namespace)
+    {
+        var agent = DeclaredPod.AgentOf(declared.AsPod(@namespace, Component)["spec"]!.AsObject());
+        return agent is not null && FoldersOnExport(agent) is [var mount]
+            && (string?)mount["mountPath"] == PodLayout.DataFolder && (string?)mount["subPathExpr"] == "$(POD_NAME)";
+    }
+
+    private static List<JsonObject> FoldersOnExport(JsonObject agent) =>
+        [.. DeclaredPod.Items(agent["volumeMounts"]).Where(mount => mount["subPathExpr"] is not null)];
 
     private static JsonObject Inspector(JsonObject sidecar)
     {

@@ -150,6 +150,26 @@ public sealed class FolderTests : AgentTest
     }
 
     [Fact]
+    public async Task Inspection_OfAWholeExport_DescribesTheFolderOfEachMember()
+    {
+        await StartWithKeyAsync();
+        await using var inspection = new LocalPod();
+        Directory.CreateSymbolicLink($"{inspection.Store}/cache-0", Pod.Store);
+        Directory.CreateDirectory($"{inspection.Store}/cache-1");
+        Directory.CreateDirectory(inspection.PathOf(PodLayout.RunFolder));
+        inspection.MountAgent();
+        inspection.Mount();
+        await inspection.StartAgentAsync(PodLayout.InspectCommand, Deadline);
+
+        var call = new AgentCall.DescribeFolders { Members = ["cache-0", "cache-1", "cache-2"] };
+        var folders = (await inspection.CallAsync(call, Deadline)).Folders!;
+
+        Assert.Equal((await DescribeAsync(Pod)).Record?.Id, folders[0].Record!.Id);
+        Assert.True(folders[0] is { Member: "cache-0", Path: "/data", IsInUse: true, DataFiles: not null });
+        Assert.Equal([new("cache-1", "/data"), new("cache-2", "/data")], folders.Skip(1));
+    }
+
+    [Fact]
     public async Task Pod_RecordAndLeaseAreDeleted_WritesThemAgain()
     {
         await StartWithKeyAsync();

@@ -148,10 +148,13 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         File.WriteAllText($"{files}/appendonly.aof.manifest", "file appendonly.aof.1.incr.aof seq 1 type i\n");
     }
 
-    public async Task StartAgentAsync(CancellationToken cancellationToken)
+    public Task StartAgentAsync(CancellationToken cancellationToken) =>
+        StartAgentAsync(Kind.Command(), cancellationToken);
+
+    public async Task StartAgentAsync(string command, CancellationToken cancellationToken)
     {
         End(Agent);
-        Agent = LaunchAgent(Kind.Command());
+        Agent = LaunchAgent(command);
         while (!await ProbeAsync(PodLayout.LivePath, cancellationToken))
         {
             Assert.False(Agent.HasExited, Log);

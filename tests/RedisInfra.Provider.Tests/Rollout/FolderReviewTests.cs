@@ -19,7 +19,10 @@ public sealed class FolderReviewTests
             { "name": "seed" },
             { "name": "agent", "restartPolicy": "Always", "command": ["dotnet", "{{PodLayout.AgentProgram}}"],
               "env": [{ "name": "POD_NAME", "valueFrom": {} }],
-              "volumeMounts": [{ "name": "data" }, { "name": "access" }, { "name": "assignment" }] }
+              "volumeMounts": [
+                { "name": "data", "mountPath": "/data", "subPathExpr": "$(POD_NAME)" },
+                { "name": "access" }, { "name": "assignment" }
+              ] }
           ],
           "containers": [{ "name": "redis", "volumeMounts": [{ "name": "data" }] }],
           "volumes": [
@@ -32,6 +35,7 @@ public sealed class FolderReviewTests
     private readonly FakeKubernetes _cluster = new();
     private readonly Dictionary<string, string> _installations = [];
     private readonly List<JsonObject> _inspections = [];
+    private string? _sharedPvc;
 
     public FolderReviewTests() => _cluster.WhyNotReady = pod =>
     {
@@ -65,6 +69,23 @@ public sealed class FolderReviewTests
         Assert.DoesNotContain("cache-folders", pod.ToJsonString());
         Assert.NotEqual("cache", (string?)pod["metadata"]!["labels"]!["app.kubernetes.io/instance"]);
         Assert.DoesNotContain(_cluster.Objects.Values, value => value.Kind() == "Pod");
+    }
+
+    [Theory]
+    [InlineData(12)]
+    [InlineData(108)]
+    public async Task Plan_ManyMembersOnOneExport_AreReadByOnePodThatMountsAllOfIt(int count)
+    {
+        _sharedPvc = "data-cache-0";
+        Keep("cache-0", "first");
+        string[] members = [.. Enumerable.Range(0, count).Select(number => $"cache-{number}")];
+
+        await UpAsync(members);
+
+        var mount = Assert.Single(_inspections)["spec"]!["containers"]![0]!["volumeMounts"]![0]!;
+        Assert.Equal("""{"name":"data","mountPath":"/data"}""", mount.ToJsonString());
+        var calls = _cluster.Requests.Select(request => request.Body).OfType<AgentCall.DescribeFolders>();
+        Assert.Equal(members, Assert.Single(calls).Members);
     }
 
     [Fact]
@@ -152,7 +173,7 @@ public sealed class FolderReviewTests
             Subject = "cache",
             Pods = "app.kubernetes.io/instance=cache",
             Members = [.. members],
-            Volumes = [new("data")],
+            Volumes = [new("data") { SharedClaim = _sharedPvc }],
             FoldersSecret = "cache-folders",
         };
         var inputs = new DeclaredChange(spec, kubernetes, pod);
