@@ -211,7 +211,7 @@ internal sealed partial class FakeKubernetes
         }
     }
 
-    /// <summary>A connection that takes one request, and then holds the reply.</summary>
+    /// <summary>A connection that takes one request, and then holds the reply. It relays to no server.</summary>
     private sealed class AgentTunnel(Func<AgentCall, Task<AgentReply>> answer) : MemoryStream
     {
         private bool _hasGreeted;
@@ -228,6 +228,8 @@ internal sealed partial class FakeKubernetes
         public override async ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
+            if (Length > 0)
+                return;
             var request = Document.Read<AgentRequest>(Encoding.UTF8.GetString(buffer.Span)).Value!;
             var reply = Encoding.UTF8.GetBytes(Document.Write(await answer(request.Call)));
             await base.WriteAsync(reply, cancellationToken);

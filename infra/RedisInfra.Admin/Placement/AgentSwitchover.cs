@@ -22,6 +22,7 @@ public sealed class AgentSwitchover(AgentCaller callAgent, TimeProvider time)
     /// <exception cref="TimeoutException">The master has kept its role. The message says why, as a clause.</exception>
     public async Task RunAsync(string master, AgentCall.SwitchOver request, CancellationToken cancellationToken)
     {
+        Urgency.Begin();
         var wait = new Wait($"a successor of {master}", s_timeout, s_pollInterval, time);
         var reply = new AgentReply(AgentOutcome.Unavailable);
         ServerData server;

@@ -4,6 +4,7 @@ using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Takeover;
 
@@ -46,6 +47,7 @@ public sealed class TakeoverRollback(
     /// <exception cref="DiagnosticException">The rollback is refused, was reverted, or has stopped.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        Urgency.Begin();
         var record = await CheckAsync(cancellationToken);
         if (record.Stage == TakeoverStage.RolledBack)
             return;

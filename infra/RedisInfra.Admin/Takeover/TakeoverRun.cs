@@ -89,6 +89,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     /// <exception cref="DiagnosticException">The takeover is refused, or has stopped.</exception>
     public async Task<string?> RunAsync(CancellationToken cancellationToken)
     {
+        Urgency.Begin();
         for (var attempt = 1; ; attempt++)
         {
             var (record, message) = await _recovery.RunAsync(cancellationToken);

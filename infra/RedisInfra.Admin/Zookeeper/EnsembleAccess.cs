@@ -3,6 +3,7 @@ using RedisInfra.Contract.Zookeeper;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Zookeeper;
 
@@ -25,12 +26,11 @@ public sealed record EnsembleAccess(IMemberConnector Connector, string Password,
     /// <summary>Sends a four-letter command and returns the answer; "" if the server can't be reached.</summary>
     public async Task<string> AskAsync(ZookeeperServer server, string word, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(Timeout, Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var limit = new AnswerLimit(Timeout, Time, cancellationToken);
         try
         {
-            await using var stream = await Connector.ConnectAsync(MemberOf(server), linked.Token);
-            return await FourLetterWord.AskAsync(stream, word, linked.Token);
+            await using var stream = await Connector.ConnectAsync(MemberOf(server), limit.Token);
+            return await FourLetterWord.AskAsync(stream, word, limit.Token);
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
@@ -84,9 +84,8 @@ public sealed record EnsembleAccess(IMemberConnector Connector, string Password,
 
     private async Task<ZookeeperConnection> OpenAsync(ZookeeperServer server, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(Timeout, Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        var stream = await Connector.ConnectAsync(MemberOf(server), linked.Token);
+        using var limit = new AnswerLimit(Timeout, Time, cancellationToken);
+        var stream = await Connector.ConnectAsync(MemberOf(server), limit.Token);
         return await ZookeeperConnection.OpenAsync(stream, null, s_sessionTimeout, Timeout, Time, cancellationToken);
     }
 

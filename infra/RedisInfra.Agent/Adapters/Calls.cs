@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Contract.Documents;
@@ -12,24 +13,40 @@ namespace RedisInfra.Agent.Adapters;
 internal sealed class Calls(Pod pod, Supervisor supervisor)
 {
     private const int MaxRequestBytes = 256 * 1024;
+    private const int RelayBufferBytes = 8 * 1024;
     private static readonly TimeSpan s_mountTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_driftTimeout = TimeSpan.FromSeconds(2.5);
+
+    private IPAddress OwnAddress => pod.Address ?? IPAddress.Loopback;
 
     public Task ListenAsync()
     {
         var endOfLine = "\n"u8.ToArray();
-        var server = new LineServer(MaxRequestBytes, endOfLine, async (request, _) => Write(await ReplyAsync(request)))
+        var server = new LineServer(MaxRequestBytes, endOfLine, (request, _) => AnswerAsync(request))
         {
             // Callers wait for this empty line before they send their password.
             Greeting = endOfLine,
         };
-        return server.ListenAsync(pod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
+        return server.ListenAsync(OwnAddress, PodLayout.CallPort);
     }
 
-    private async Task<AgentReply> ReplyAsync(ReadOnlyMemory<byte> line)
+    private async Task<LineServer.Answer> AnswerAsync(ReadOnlyMemory<byte> line)
+    {
+        var request = Document.Read<AgentRequest>(Encoding.UTF8.GetString(line.Span)).Value;
+        var reply = await ReplyAsync(request);
+        var answer = new LineServer.Answer(Encoding.UTF8.GetBytes($"{Document.Write(reply)}\n"));
+        if (reply.Body is var (paths, bytes))
+            return answer with { WriteBody = (stream, token) => SendAsync(paths, bytes, stream, token) };
+        if (reply.Outcome == AgentOutcome.Done && request?.Call is AgentCall.CheckHealth { RelayPort: { } port })
+            return answer with { WriteBody = (stream, token) => RelayAsync(port, stream, token) };
+        return answer;
+    }
+
+    private async Task<AgentReply> ReplyAsync(AgentRequest? request)
     {
         try
         {
-            if (Document.Read<AgentRequest>(Encoding.UTF8.GetString(line.Span)).Value is not var (credential, call))
+            if (request is not var (credential, call))
                 return new(AgentOutcome.Unavailable, "its agent is from another version, and doesn't know this call");
             if (!IsPassword(credential, pod.Access.AdminPassword))
             {
@@ -41,7 +58,10 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
                 return new(AgentOutcome.Unavailable, "the kubelet hasn't written the new Secret yet");
             if (call is AgentCall.ListEvents)
                 return new(AgentOutcome.Done, pod.Events.VolumeProblem ?? "") { History = pod.Events.History };
-            return await supervisor.AnswerAsync(call);
+
+            var reply = await supervisor.AnswerAsync(call);
+            var findsDrift = call is AgentCall.CheckHealth { FindsDrift: true };
+            return findsDrift && reply.Health is { ClientError: null } ? await AddDriftAsync(reply) : reply;
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
@@ -50,15 +70,42 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         }
     }
 
+    /// <summary>The search waits for the supervisor, which a volume that hangs may block.</summary>
+    private async Task<AgentReply> AddDriftAsync(AgentReply health)
+    {
+        try
+        {
+            var found = await supervisor.AnswerAsync(new AgentCall.FindDrift()).WaitAsync(s_driftTimeout, pod.Time);
+            return health with { Drift = found.Drift, Message = found.Message };
+        }
+        catch (Exception exception) when (exception is TimeoutException || Supervisor.IsExpected(exception))
+        {
+            var reason = exception is TimeoutException ? "its agent is busy with its server" : exception.Message;
+            return health with { Message = reason };
+        }
+    }
+
+    /// <summary>Passes bytes between the caller and this pod's server, until either of them closes.</summary>
+    private async Task RelayAsync(int port, NetworkStream caller, CancellationToken cancellationToken)
+    {
+        await using var server = await pod.Network.ConnectAsync(new IPEndPoint(OwnAddress, port), cancellationToken);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        Task[] copies =
+        [
+            caller.CopyToAsync(server, RelayBufferBytes, ended.Token),
+            server.CopyToAsync(caller, RelayBufferBytes, ended.Token),
+        ];
+        await Task.WhenAny(copies);
+        await ended.CancelAsync();
+        await Task.WhenAll(copies).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        caller.Socket.Shutdown(SocketShutdown.Send);
+    }
+
     private Task<bool> IsMountedAsync(string revision)
     {
         var wait = new Wait($"the revision {revision} to be mounted", s_mountTimeout, Pod.CheckInterval, pod.Time);
         return wait.TryUntilAsync(() => pod.Access.Revision == revision, CancellationToken.None);
     }
-
-    private LineServer.Answer Write(AgentReply reply) => new(
-        Encoding.UTF8.GetBytes($"{Document.Write(reply)}\n"),
-        reply.Body is var (paths, bytes) ? (stream, token) => SendAsync(paths, bytes, stream, token) : null);
 
     private async Task SendAsync(
         IReadOnlyList<string> paths, long bytes, Stream destination, CancellationToken cancellationToken)

@@ -124,5 +124,5 @@ internal sealed class LineServer(
 
     /// <param name="Bytes">The answer.</param>
     /// <param name="WriteBody">Writes what follows the answer, and doesn't fit into memory; null for nothing.</param>
-    public sealed record Answer(byte[] Bytes, Func<Stream, CancellationToken, Task>? WriteBody = null);
+    public sealed record Answer(byte[] Bytes, Func<NetworkStream, CancellationToken, Task>? WriteBody = null);
 }

@@ -8,6 +8,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Connect;
 
@@ -86,8 +87,7 @@ internal sealed class DeploymentPods(
     private static async Task<T> WithTimeoutAsync<T>(
         string pod, Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(s_timeout);
+        using var deadline = new AnswerLimit(s_timeout, TimeProvider.System, cancellationToken);
         try
         {
             return await action(deadline.Token);

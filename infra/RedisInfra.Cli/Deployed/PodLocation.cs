@@ -6,6 +6,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Deployed;
 
@@ -58,8 +59,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
     {
         // A repair gets more time, because it first copies all files.
         var timeout = call is AgentCall.Repair ? TimeSpan.FromHours(1) : TimeSpan.FromSeconds(15);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(timeout);
+        using var deadline = new AnswerLimit(timeout, client.Time, cancellationToken);
         try
         {
             return await client.CallAsync(agent, call, deadline.Token);
@@ -68,7 +68,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
             || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested))
         {
             var timedOut = $"it gave no answer within {timeout.TotalSeconds} s";
-            return new(AgentOutcome.Unavailable, deadline.IsCancellationRequested ? timedOut : exception.Message);
+            return new(AgentOutcome.Unavailable, deadline.Token.IsCancellationRequested ? timedOut : exception.Message);
         }
     }
 }

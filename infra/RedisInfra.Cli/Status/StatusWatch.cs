@@ -3,6 +3,7 @@ using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Status;
 
@@ -53,7 +54,7 @@ internal sealed class StatusWatch(Func<CancellationToken, Task<StackStatus>> rea
 
     private async Task<StackStatus> CheckAsync(CancellationToken cancellationToken)
     {
-        using var limit = new TimeLimit(Timeout, time, cancellationToken);
+        using var limit = new AnswerLimit(Timeout, time, cancellationToken);
         try
         {
             return await read(limit.Token);
@@ -65,7 +66,7 @@ internal sealed class StatusWatch(Func<CancellationToken, Task<StackStatus>> rea
         catch (Exception failure) when (MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
             return Unknown(limit.Token.IsCancellationRequested
-                ? $"The check had no result within {Amounts.About(Timeout)}."
+                ? $"The check got no answer within {Amounts.About(Timeout)}."
                 : $"The check has failed: {failure.Message.TrimEnd('.')}.");
         }
     }

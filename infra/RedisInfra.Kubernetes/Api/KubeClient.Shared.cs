@@ -39,6 +39,7 @@ public sealed partial class KubeClient
             client = new KubeClient(KubeLogin.Open(new(context, cluster, user)), context, time)
             {
                 _sharedSince = time.GetTimestamp(),
+                Gate = client?.Gate ?? new RequestGate(time),
             };
             s_shared[key] = client;
         }

@@ -41,11 +41,14 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         _time = time;
         _retry = new RetryPolicy(time);
         _discovery = new Discovery((path, cancellationToken) => TryGetPathAsync(path, cancellationToken));
+        Gate = new RequestGate(time);
         Context = context;
         Outages = new NodeOutages(this);
     }
 
     public NodeOutages Outages { get; }
+
+    private RequestGate Gate { get; init; }
 
     public KubeContext Context { get; }
 
@@ -189,6 +192,7 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         string mediaType = MediaTypeNames.Application.Json, Action<string>? warned = null,
         string accept = MediaTypeNames.Application.Json)
     {
+        using var place = method == HttpMethod.Get ? await Gate.EnterAsync(cancellationToken) : null;
         using var response = await OpenAsync(method, path, body, isIdempotent, cancellationToken, mediaType, accept);
         foreach (var warning in response.Headers.Warning)
         {
@@ -198,6 +202,7 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         await using var stream = await response.Content.ReadAsStreamAsync(cancellationToken);
         var node = await WithDeadlineAsync(
             deadline => JsonNode.ParseAsync(stream, cancellationToken: deadline), cancellationToken);
+        place?.NoteAnswer();
         return node as JsonObject
             ?? throw new KubeException(response.StatusCode, "BadAnswer", $"{method} /{path} gave no JSON object");
     }

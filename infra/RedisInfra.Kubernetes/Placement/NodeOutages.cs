@@ -94,6 +94,8 @@ public sealed class NodeOutages
     private async Task<AbsentPod?> CheckNodeAsync(
         string @namespace, string name, CancellationTokenSource attempt, CancellationToken cancellationToken)
     {
+        // The tunnel has a place at the gate already, and these answers say nothing about its progress.
+        Urgency.Begin();
         try
         {
             var wait = new Wait($"a tunnel to {name}", s_stallDelay, s_usualDelay, _client.Time);

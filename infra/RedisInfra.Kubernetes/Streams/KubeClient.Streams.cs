@@ -6,16 +6,26 @@ namespace RedisInfra.Kubernetes;
 
 public sealed partial class KubeClient
 {
-    public Task<Stream> PortForwardAsync(
+    public async Task<Stream> PortForwardAsync(
         string pod, int port, string? @namespace = null, CancellationToken cancellationToken = default)
     {
         var podNamespace = @namespace ?? Context.Namespace;
-        return Outages.OpenTunnelAsync(
-            podNamespace, pod, attempt => OpenTunnelAsync(podNamespace, pod, port, attempt), cancellationToken);
+        var place = await Gate.EnterAsync(cancellationToken);
+        try
+        {
+            return await Outages.OpenTunnelAsync(
+                podNamespace, pod, attempt => OpenTunnelAsync(podNamespace, pod, port, place, attempt),
+                cancellationToken);
+        }
+        catch
+        {
+            place?.Dispose();
+            throw;
+        }
     }
 
     private async Task<Stream> OpenTunnelAsync(
-        string podNamespace, string pod, int port, CancellationToken cancellationToken)
+        string podNamespace, string pod, int port, RequestGate.Place? place, CancellationToken cancellationToken)
     {
         var path = new KubeResource("v1", "Pod", "pods", true).Path(podNamespace, pod, "portforward")
             + Query(("ports", port.ToString(CultureInfo.InvariantCulture)));
@@ -23,7 +33,7 @@ public sealed partial class KubeClient
             _http, new Uri(_server, path), cancellationToken);
         var target = $"pod {podNamespace}/{pod} port {port}";
         if (socket is not null)
-            return new PortForwardStream(socket, target);
+            return new PortForwardStream(socket, target, place);
 
         await ThrowRefusalAsync(path, cancellationToken);
         var found = TunnelFailure.IsBehindApiServer(status)

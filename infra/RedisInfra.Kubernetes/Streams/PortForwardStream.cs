@@ -3,7 +3,8 @@ using System.Text;
 namespace RedisInfra.Kubernetes;
 
 /// <summary>One connection to a port of a pod, tunnelled by the API server and the kubelet.</summary>
-internal sealed class PortForwardStream(ChannelSocket socket, string description) : Stream
+/// <param name="place">The tunnel's place at the gate, which it keeps until the first answer; null for none.</param>
+internal sealed class PortForwardStream(ChannelSocket socket, string description, RequestGate.Place? place) : Stream
 {
     private const byte Data = 0;
     private const byte Error = 1;
@@ -42,6 +43,7 @@ internal sealed class PortForwardStream(ChannelSocket socket, string description
             _rest = data;
         }
 
+        place?.NoteAnswer();
         var count = Math.Min(buffer.Length, _rest.Length);
         _rest.Span[..count].CopyTo(buffer.Span);
         _rest = _rest[count..];
@@ -75,12 +77,14 @@ internal sealed class PortForwardStream(ChannelSocket socket, string description
 
     public override async ValueTask DisposeAsync()
     {
+        place?.Dispose();
         await socket.DisposeAsync();
         await base.DisposeAsync();
     }
 
     protected override void Dispose(bool disposing)
     {
+        place?.Dispose();
         if (disposing)
             _ = socket.DisposeAsync().AsTask();
 

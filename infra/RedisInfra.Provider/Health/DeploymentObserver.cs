@@ -47,7 +47,6 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
             return observation;
 
         var connector = new NodeAwareConnector(new PodConnector(client), observation, environment.Time);
-        var servers = new ServerReader(connector, reader, environment.Time);
         var roster = new PodRoster(declaration, observation.Pods);
         var own = roster.All.Select(pod => pod.Name).ToHashSet();
         var withAgent = reader.Pods.Where(pod => own.Contains(pod.Name()) && HasRunningAgent(pod))
@@ -55,10 +54,12 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
         var declaredPods = reader.Pods.IntersectBy(roster.Declared.Select(pod => pod.Name), pod => pod.Name());
         observation = ServedCertificates.AddTo(observation, declaration, declaredPods);
 
-        var pods = Concurrently.SelectAsync(observation.Pods, pod => withAgent.TryGetValue(pod.Name, out var model)
-            ? servers.AskAgentAsync(pod, model, findsDrift, cancellationToken)
-            : Task.FromResult(pod));
+        var asked = observation.Pods.Where(pod => withAgent.ContainsKey(pod.Name))
+            .ToDictionary(pod => pod.Name, pod => (pod, withAgent[pod.Name]));
+        var agents = new AgentReader(connector, reader, asked, environment.Time) { FindsDrift = findsDrift };
+        var servers = new ServerReader(agents, reader, environment.Time);
         var views = Concurrently.SelectAsync(topologies, topology => servers.ReadAsync(topology, cancellationToken));
+        var pods = Task.WhenAll(observation.Pods.Select(pod => agents.AskAsync(pod, views, cancellationToken)));
         await Task.WhenAll(pods, views);
         observation = observation with { Pods = [.. await pods], Topologies = [.. await views] };
         var needsSupply = observation.Knows(Kinds.Node) && PlacementRules.NeedsSupply(declaration, observation);

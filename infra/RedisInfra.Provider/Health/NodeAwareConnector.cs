@@ -4,8 +4,8 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Health;
 
@@ -25,6 +25,8 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
     private readonly ConcurrentDictionary<string, bool> _isReachable = new(
         observation.Nodes.Where(node => !node.IsReady).Select(node => KeyValuePair.Create(node.Name, false)));
 
+    private readonly ConcurrentDictionary<string, FirstTunnels> _firstTunnels = new();
+
     public bool CanReachAnnounced => false;
 
     /// <summary>Whether the node is down, or all tunnels to it have failed on the way.</summary>
@@ -34,12 +36,30 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
     {
         if (_pods.GetValueOrDefault(member.Name)?.Node is not { } node)
             throw new IOException("its pod doesn't exist, or has no node yet");
+
+        var first = _firstTunnels.GetOrAdd(node, _ => new FirstTunnels());
+        await first.AwaitTurnAsync(cancellationToken);
+        try
+        {
+            return await OpenAsync(member, node, cancellationToken);
+        }
+        finally
+        {
+            first.NoteEnd(hasReachedNode: _isReachable.GetValueOrDefault(node));
+        }
+    }
+
+    public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
+        ValueTask.FromResult<string?>(null);
+
+    private async Task<Stream> OpenAsync(Member member, string node, CancellationToken cancellationToken)
+    {
         if (IsUnreachable(node))
             throw new IOException($"no tunnel to its node {node} has opened");
 
         for (var attempt = 1; attempt <= Attempts; attempt++)
         {
-            using var limit = new TimeLimit(ServerReader.Timeout, time, cancellationToken);
+            using var limit = new AnswerLimit(ServerReader.Timeout, time, cancellationToken);
             try
             {
                 var stream = await tunnels.ConnectAsync(member, limit.Token);
@@ -61,9 +81,35 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
         throw new IOException($"no tunnel has opened within {Amounts.Time(Attempts * ServerReader.Timeout)}");
     }
 
-    public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
-        ValueTask.FromResult<string?>(null);
-
     private static bool HasFailedBehindApiServer(IOException exception) =>
         exception.InnerException is KubeException { Status: >= HttpStatusCode.InternalServerError };
+
+    /// <summary>The tunnels that find out whether a node answers. All others wait for their result.</summary>
+    private sealed class FirstTunnels
+    {
+        /// <summary>More than one, because a single pod may be broken.</summary>
+        private const int Count = 3;
+
+        private readonly TaskCompletionSource _result = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int _begun;
+        private int _ended;
+
+        public async Task AwaitTurnAsync(CancellationToken cancellationToken)
+        {
+            if (Interlocked.Increment(ref _begun) <= Count || _result.Task.IsCompleted)
+                return;
+
+            var limit = AnswerLimit.Current;
+            limit?.CountRequests(queued: 1, sent: 0);
+            await _result.Task.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            limit?.CountRequests(queued: -1, sent: 0);
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        public void NoteEnd(bool hasReachedNode)
+        {
+            if (Interlocked.Increment(ref _ended) >= Count || hasReachedNode)
+                _result.TrySetResult();
+        }
+    }
 }

@@ -21,6 +21,7 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Health;
 
@@ -296,7 +297,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
     private async Task RequestAsync(
         string kind, string? name, Func<CancellationToken, Task> request, CancellationToken cancellationToken)
     {
-        using var limit = new TimeLimit(Timeouts.Read, time, cancellationToken);
+        using var limit = new AnswerLimit(Timeouts.Read, time, cancellationToken);
         try
         {
             await request(limit.Token);

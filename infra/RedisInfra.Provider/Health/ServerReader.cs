@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using k8s.Models;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
@@ -7,24 +8,20 @@ using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Health;
 
-/// <summary>Asks the agents and the servers of one observation.</summary>
+/// <summary>Asks the servers of one observation.</summary>
 /// <param name="objects">The reader that has read the pods and their Secrets.</param>
-internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader objects, TimeProvider time)
+internal sealed class ServerReader(IMemberConnector connector, ObjectReader objects, TimeProvider time)
 {
     /// <summary>The limit for opening a tunnel, and for an answer. A server that works answers at once.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
@@ -32,50 +29,9 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     /// <summary>The connector's own attempts must end first, so that it skips the other pods of the node.</summary>
     private static readonly TimeSpan s_connectTimeout = (NodeAwareConnector.Attempts + 1) * Timeout;
 
-    /// <summary>Returns the pod with the answer of its agent, or with the reason why there is none.</summary>
-    /// <param name="findsDrift">Whether to ask for users and settings that were changed by hand, too.</param>
-    public async Task<ObservedPod> AskAgentAsync(
-        ObservedPod pod, V1Pod model, bool findsDrift, CancellationToken cancellationToken)
-    {
-        // A busy machine or a short pause can make one attempt time out.
-        var first = await AskOnceAsync(pod, model, findsDrift, cancellationToken);
-        var isUnanswered = first.AgentFailure is { IsNodeUnreachable: false }
-            || first.Agent?.Health?.HasTimedOut() is true;
-        return isUnanswered ? await AskOnceAsync(pod, model, findsDrift, cancellationToken) : first;
-    }
-
-    private async Task<ObservedPod> AskOnceAsync(
-        ObservedPod pod, V1Pod model, bool findsDrift, CancellationToken cancellationToken)
-    {
-        var agent = PodAgent.From(model);
-        if (PodAgent.CredentialIn(objects.Find<V1Secret>(agent.Secret)) is not { } credential)
-            return Failed($"the Secret {agent.Secret} can't be read: {objects.WhyMissing(Kinds.Secret, agent.Secret)}");
-        try
-        {
-            var reply = await CallAsync(pod.Name, new(credential, new AgentCall.CheckHealth()), cancellationToken);
-            if (reply.Health is null)
-                return Failed($"its agent says: {reply.Message}");
-
-            pod = pod with { Agent = reply };
-            var hasSettings = pod is { IsReady: true, Container: ServerContainers.Redis or ServerContainers.Sentinel };
-            if (!findsDrift || !hasSettings || reply.Health.ClientError is not null)
-                return pod;
-            var drift = await CallAsync(pod.Name, new(credential, new AgentCall.FindDrift()), cancellationToken);
-            return drift.Drift is { } changes ? pod with { ManualChanges = changes } : Failed(drift.Message);
-        }
-        catch (Exception exception) when (MissingAnswers.GaveNoAnswer(exception, cancellationToken))
-        {
-            var hasTimedOut = exception is OperationCanceledException;
-            return Failed(hasTimedOut ? $"its agent gave no answer within {Amounts.Time(Timeout)}" : exception.Message);
-        }
-
-        ObservedPod Failed(string reason) =>
-            pod with { AgentFailure = new AgentFailure(reason, connector.IsUnreachable(pod.Node)) };
-    }
-
     public Task<ObservedTopology> ReadAsync(TopologyLogin topology, CancellationToken cancellationToken)
     {
-        IMemberConnector secure = connector;
+        var secure = connector;
         if (topology.CaSecret is { } name)
         {
             var files = objects.Find<V1Secret>(name)?.Strings() ?? [];
@@ -97,14 +53,6 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             EnsembleSpec ensemble => ReadEnsembleAsync(ensemble, cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(topology)),
         };
-    }
-
-    private async Task<AgentReply> CallAsync(string pod, AgentRequest request, CancellationToken cancellationToken)
-    {
-        await using var tunnel = await connector.ConnectAsync(
-            new Member(pod, 0, 0, pod, PodLayout.CallPort), cancellationToken);
-        using var limit = new TimeLimit(Timeout, time, cancellationToken);
-        return await PodAgent.SendAsync(tunnel, request, limit.Token);
     }
 
     private static async Task<ObservedTopology> ReadClusterAsync(
@@ -142,14 +90,17 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
         await using var nodes = new ClusterConnections(masters, access);
         var members = pool.Ring.Servers
             .Select((shard, index) => new Member(shard.Name, index, 0, shard.Host, shard.Port));
+        // Each shard stores the whole ring, so equal texts are only parsed and kept once.
+        var fences = new ConcurrentDictionary<string, RingFence?>();
         var answers = await Concurrently.SelectAsync(
-            members, member => AskShardAsync(nodes, pool.Ring.Name, member, cancellationToken));
+            members, member => AskShardAsync(nodes, pool.Ring.Name, member, fences, cancellationToken));
         return new ObservedTopology.Pool(pool, [.. answers]);
     }
 
     /// <summary>A server that loads its data answers INFO, but can't say whether its ring is closed.</summary>
     internal static async Task<ShardAnswer> AskShardAsync(
-        INodes nodes, string ring, Member shard, CancellationToken cancellationToken)
+        INodes nodes, string ring, Member shard, ConcurrentDictionary<string, RingFence?> fences,
+        CancellationToken cancellationToken)
     {
         var answer = new ShardAnswer(shard.Name);
         try
@@ -158,7 +109,8 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
                 shard, [RespCommand.Create("INFO"), ServerMarker.Fence.Read], default, cancellationToken);
             if (replies.Any(reply => reply.IsError))
                 return answer with { Failure = replies.First(reply => reply.IsError).Text };
-            var fence = RingFenceText.Read(ring, ServerMarker.TextOf(replies[1])).OrFail("its stored ring");
+            var fence = fences.GetOrAdd(
+                ServerMarker.TextOf(replies[1]), text => RingFenceText.Read(ring, text).OrFail("its stored ring"));
             return answer with { Info = InfoText.Parse(replies[0].Text), Fence = fence };
         }
         catch (Exception lost) when (lost.IsRequestFailure())

@@ -3,6 +3,7 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -25,7 +26,7 @@ internal static class MissingAnswers
         this ProviderEnvironment environment, TimeSpan timeout, Func<CancellationToken, Task<T>> query,
         Func<FailureReason, Task> onUnreachable, CancellationToken cancellationToken)
     {
-        using var limit = new TimeLimit(timeout, environment.Time, cancellationToken);
+        using var limit = new AnswerLimit(timeout, environment.Time, cancellationToken);
         try
         {
             return await query(limit.Token);

@@ -1,6 +1,6 @@
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Cancels a request when its time is over, or when its caller cancels it.</summary>
+/// <summary>Cancels a whole step when its time is over, even if it makes progress, or when its caller does.</summary>
 internal sealed class TimeLimit : IDisposable
 {
     private readonly CancellationTokenSource _timer;

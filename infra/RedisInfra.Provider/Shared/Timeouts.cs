@@ -2,7 +2,7 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Time limits for requests to servers.</summary>
+/// <summary>Time limits for requests to servers. Those of whole checks count from the last answer.</summary>
 internal static class Timeouts
 {
     /// <summary>For one connection or command while something is created or changed.</summary>

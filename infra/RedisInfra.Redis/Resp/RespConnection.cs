@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Redis.Resp;
 
@@ -45,18 +46,17 @@ public sealed class RespConnection : IRedisConnection
     public static async Task<RespConnection> ConnectAsync(
         RespConnectionOptions options, CancellationToken cancellationToken = default)
     {
-        using var timeout = new CancellationTokenSource(options.ConnectTimeout, options.Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var limit = new AnswerLimit(options.ConnectTimeout, options.Time, cancellationToken);
         Stream? stream = null;
         RespConnection? connection = null;
         try
         {
-            stream = await options.Connect(linked.Token);
+            stream = await options.Connect(limit.Token);
             if (options.Tls is not null)
-                stream = await options.Tls.WrapAsync(stream, options.Host, linked.Token);
+                stream = await options.Tls.WrapAsync(stream, options.Host, limit.Token);
             connection = new RespConnection(options, stream);
             connection._reading = connection.ReadAllAsync();
-            await connection.SignInAsync(linked.Token);
+            await connection.SignInAsync(limit.Token);
             return connection;
         }
         catch (Exception exception)
@@ -66,7 +66,7 @@ public sealed class RespConnection : IRedisConnection
             else if (stream is not null)
                 await stream.DisposeAsync();
             cancellationToken.ThrowIfCancellationRequested();
-            if (timeout.IsCancellationRequested)
+            if (limit.HasExpired)
             {
                 throw new RedisConnectionException(ConnectionFailure.TimedOut,
                     $"no connection to {options.Name} within {options.ConnectTimeout.TotalSeconds:0.#} s", exception);

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
+using RedisInfra.Components;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Kubernetes.Pods;
 
 namespace Redis.Tests.Agents;
 
@@ -19,6 +21,24 @@ public sealed class HealthTests : AgentTest
         Assert.True(health is { ClientError: null, WriteError: null }, $"{health}");
         Assert.True(health.Disk is { TotalBytes: > 0, FreeBytes: > 0 });
         Assert.Contains("rdb_changes_since_last_save:0", await AskAsync("INFO", "persistence"));
+    }
+
+    [Fact]
+    [Trait("Category", "Default")]
+    public async Task CheckHealth_WithDriftAndARelay_NeedsOneConnection_WhichEndsWithTheServers()
+    {
+        await StartAsync();
+        await AskAsync("CONFIG", "SET", "slowlog-max-len", "7");
+        var call = new AgentCall.CheckHealth { FindsDrift = true, RelayPort = PodLayout.ServerPort };
+        await using var stream = await Pod.ConnectAsync(PodLayout.CallPort, Deadline);
+
+        var reply = await PodAgent.SendAsync(stream, new(AccessFiles.PasswordOf(SystemUser.Admin), call), Deadline);
+        await stream.WriteAsync("\0PING\r\nQUIT\r\n"u8.ToArray(), Deadline);
+        using var answers = new StreamReader(stream);
+
+        Assert.Contains("role:master", reply.Health!.Info);
+        Assert.Contains("slowlog-max-len", $"{Assert.Single(reply.Drift!)}");
+        Assert.Matches("^-NOAUTH .*\r\n\\+OK\r\n$", await answers.ReadToEndAsync(Deadline));
     }
 
     [Theory]

@@ -127,7 +127,7 @@ public sealed class UncheckedTests
         nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
             .ReturnsAsync([RespValue.Bulk("loading:1"), loading]);
 
-        var answers = await ServerReader.AskShardAsync(nodes.Object, "main", s_member, default);
+        var answers = await ServerReader.AskShardAsync(nodes.Object, "main", s_member, [], default);
 
         Assert.Equal("LOADING the data", answers.Failure);
     }

@@ -37,6 +37,23 @@ public sealed class NodeAwareConnectorTests
         Assert.True(connector.IsUnreachable(DeadNode));
     }
 
+    [Fact]
+    public async Task Connect_ManyPodsOfADeadNodeAtOnce_OnlyTriesTheFirstFew()
+    {
+        var timeout = new TaskCompletionSource();
+        var tunnels = new FailingTunnels { Delay = timeout.Task };
+        var pods = Enumerable.Range(0, 36).Select(number => RunningPod($"cache-{number}"));
+        var observation = new Observation(TimeProvider.System.GetUtcNow()) { Pods = [.. pods] };
+        var connector = new NodeAwareConnector(tunnels, observation, TimeProvider.System);
+
+        var attempts = Task.WhenAll(observation.Pods.Select(
+            pod => connector.ConnectAsync(new Member(pod.Name, 0, 0, pod.Name, 6379), default).AsTask()));
+        timeout.SetResult();
+
+        await Assert.ThrowsAsync<IOException>(() => attempts);
+        Assert.Equal(3, tunnels.Attempts);
+    }
+
     private static ObservedPod RunningPod(string name) =>
         new(name, name, new Dictionary<string, string>()) { Node = DeadNode, IsRunning = true };
 
@@ -45,13 +62,16 @@ public sealed class NodeAwareConnectorTests
     {
         public int Attempts { get; private set; }
 
+        public Task Delay { get; init; } = Task.CompletedTask;
+
         public bool CanReachAnnounced => false;
 
-        public ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
+        public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
         {
             Attempts++;
+            await Delay;
             var cause = new KubeException(HttpStatusCode.InternalServerError, "InternalError", "error dialing backend");
-            return ValueTask.FromException<Stream>(new IOException(cause.Message, cause));
+            throw new IOException(cause.Message, cause);
         }
 
         public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>

@@ -7,6 +7,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
@@ -59,6 +60,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     /// </exception>
     public async Task<RebalanceOutcome> RunAsync(CancellationToken cancellationToken)
     {
+        Urgency.Begin();
         using var stop = new MoveStop(_nodes.Time, _options.Timeout, cancellationToken);
         var tally = new MoveTally(_nodes.Time);
         var context = new MoveContext(_nodes, _options, tally, stop.Stop, stop.Abort);

@@ -5,6 +5,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.Waiting;
 using StackExchange.Redis;
 using StackExchange.Redis.Configuration;
 
@@ -53,18 +54,17 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
     private async Task<Stream> OpenAsync(EndPoint endpoint)
     {
         var access = connections.Access;
-        using var timeout = new CancellationTokenSource(access.ConnectTimeout, connections.Time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
-        linked.Token.ThrowIfCancellationRequested();
+        using var limit = new AnswerLimit(access.ConnectTimeout, connections.Time, _closing.Token);
+        limit.Token.ThrowIfCancellationRequested();
         var address = endpoint switch
         {
             IPEndPoint ip => new ServerAddress($"{ip.Address}", ip.Port),
             DnsEndPoint dns => new ServerAddress(dns.Host, dns.Port),
             _ => throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint)),
         };
-        var member = await FindAsync(address, linked.Token);
-        var stream = await connections.Connector.ConnectAsync(member, linked.Token);
-        return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, linked.Token);
+        var member = await FindAsync(address, limit.Token);
+        var stream = await connections.Connector.ConnectAsync(member, limit.Token);
+        return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, limit.Token);
     }
 
     /// <summary>

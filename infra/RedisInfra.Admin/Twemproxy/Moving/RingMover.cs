@@ -10,6 +10,7 @@ using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
@@ -174,6 +175,7 @@ public sealed class RingMover(
         var copyTime = time.GetElapsedTime(start);
         await WritePhaseAsync(run, RingMovePhase.Stopping, cancellationToken);
         context.Tally.Step("switching");
+        Urgency.Begin();
         await proxies.AnnounceStopAsync(cancellationToken);
         if (isExact)
             await copy.PauseAsync(cancellationToken);
@@ -276,6 +278,7 @@ public sealed class RingMover(
 
     private async Task RunSwitchStepAsync(Func<CancellationToken, Task> step)
     {
+        Urgency.Begin();
         using var deadline = new CancellationTokenSource(_options.SwitchTimeout, nodes.Time);
         await step(deadline.Token);
     }

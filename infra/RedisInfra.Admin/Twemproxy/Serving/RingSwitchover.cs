@@ -9,6 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 
@@ -276,6 +277,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         }
         catch when (proxySwitch.HasFailedToStop && !isSwitched)
         {
+            Urgency.Begin();
             // The proxies that have stopped can use the old ring again. After the switch they must not, because the
             // next run deletes the moved keys from their old servers.
             using var deadline = new CancellationTokenSource(s_reopenTimeout, nodes.Time);

@@ -1,0 +1,57 @@
+using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Health;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Components.Tests.Health;
+
+/// <summary>The tunnels of the observation that <c>status</c> makes.</summary>
+public sealed class TunnelCountTests
+{
+    [Theory]
+    [InlineData("twemproxy", 12)]
+    [InlineData("twemproxy", 108)]
+    [InlineData("cluster", 3)]
+    [InlineData("cluster", 12)]
+    public async Task Observe_AnySize_OpensOneTunnelToEachPod(string topology, int shards)
+    {
+        var stack = await FakeStack.DeployAsync(topology, $"shards: {shards}");
+
+        var (observation, tunnels) = await ObserveAsync(stack, topology);
+
+        Assert.Equal(observation.Pods.Select(pod => pod.Name).Order(), tunnels.Order());
+        Assert.All(observation.Pods, pod => Assert.NotNull(pod.Agent));
+    }
+
+    [Fact]
+    public async Task Observe_AnAgentIsSilent_AsksItAgain_AndItsServerDirectly()
+    {
+        var stack = await FakeStack.DeployAsync("twemproxy", "shards: 3");
+        var calls = 0;
+        stack.Cluster.Agent = (pod, _) =>
+            pod == "cache-a-1" && calls++ == 0 ? throw new IOException("timed out") : stack.Servers.ReplyOf(pod);
+
+        var (observation, tunnels) = await ObserveAsync(stack, "twemproxy");
+
+        Assert.Equal(3, tunnels.Count(pod => pod == "cache-a-1"));
+        Assert.All(observation.Pods, pod => Assert.Null(pod.AgentFailure));
+    }
+
+    private static async Task<(Observation, List<string> Tunnels)> ObserveAsync(FakeStack stack, string topology)
+    {
+        var check = stack.State["cache-last-check"].Inputs;
+        object spec = topology == "cluster"
+            ? stack.State["cache-topology"].Inputs.Require<ClusterSpec>("spec")
+            : stack.State["cache-a-topology"].Inputs.Require<PoolSpec>("spec");
+        stack.Cluster.Requests.Clear();
+
+        var observer = new DeploymentObserver(stack.Cluster.Environment(), KubernetesSettings.In(check)!);
+        var observation = await observer.ObserveAsync(
+            check.Require<Declaration>("spec"), [new TopologyLogin(spec, new(), CaSecret: null)], default);
+        var tunnels = stack.Cluster.Requests.Where(request => request.Verb == "tunnel");
+        return (observation, [.. tunnels.Select(request => request.Name!)]);
+    }
+}
