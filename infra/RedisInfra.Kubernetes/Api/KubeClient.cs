@@ -193,7 +193,8 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         string accept = MediaTypeNames.Application.Json)
     {
         using var place = method == HttpMethod.Get ? await Gate.EnterAsync(cancellationToken) : null;
-        using var response = await OpenAsync(method, path, body, isIdempotent, cancellationToken, mediaType, accept);
+        using var response = await NoteAnswerAsync(
+            place, OpenAsync(method, path, body, isIdempotent, cancellationToken, mediaType, accept));
         foreach (var warning in response.Headers.Warning)
         {
             warned?.Invoke(Regex.Replace(warning.Text[1..^1], @"\\(.)", "$1")); // it is quoted
@@ -202,9 +203,25 @@ public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
         await using var stream = await response.Content.ReadAsStreamAsync(cancellationToken);
         var node = await WithDeadlineAsync(
             deadline => JsonNode.ParseAsync(stream, cancellationToken: deadline), cancellationToken);
-        place?.NoteAnswer();
         return node as JsonObject
             ?? throw new KubeException(response.StatusCode, "BadAnswer", $"{method} /{path} gave no JSON object");
+    }
+
+    /// <summary>"Not found" and "forbidden" are answers, too.</summary>
+    private static async Task<HttpResponseMessage> NoteAnswerAsync(
+        RequestGate.Place? place, Task<HttpResponseMessage> request)
+    {
+        try
+        {
+            var response = await request;
+            place?.NoteAnswer();
+            return response;
+        }
+        catch (KubeException refusal) when (refusal.IsNotFound || refusal.IsForbidden)
+        {
+            place?.NoteAnswer();
+            throw;
+        }
     }
 
     private async Task<T> WithDeadlineAsync<T>(

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Time.Testing;
 using RedisInfra.Redis.Waiting;
 
@@ -99,6 +100,25 @@ public sealed class RequestGateTests
         Assert.Equal(RequestGate.FirstWidth, server.Requests);
         await abandon.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => reads);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.OK)]
+    [InlineData(HttpStatusCode.NotFound)]
+    public async Task Client_EachReadTakesASecond_NeverReachesTheLimitOfTheCheck(HttpStatusCode status)
+    {
+        var server = new FakeServer((_, _) =>
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            return (status, """{"reason":"NotFound"}""");
+        });
+        await using var client = server.Client(_time);
+        using var check = new AnswerLimit(s_limit, _time, default);
+
+        for (var read = 0; read < 100; read++)
+            await client.GetAsync("v1", "Secret", null, "a", check.Token);
+
+        Assert.False(check.HasExpired);
     }
 
     private async Task<List<RequestGate.Place>> TakeAsync(int count)
