@@ -95,7 +95,7 @@ internal static class NfsExport
             return [];
 
         var refusal = StorageErrors.ImmutableSetting.At(
-            scope.Subject, $"The name, the namespace or the export differs from that of the volume {deployed}.",
+            scope.Subject, $"The volume {deployed} has another name, namespace or export.",
             cause: "The PVC would have to be replaced, together with the workloads that mount it.",
             remedy: "Roll back the change, or declare another NfsVolume with a new name.");
         throw new ResourceException(refusal.ToString(), scope.Parent, hideStack: true);

@@ -62,6 +62,7 @@ public static class RingForecast
     internal static IEnumerable<string> Describe(string what, IEnumerable<string> names)
     {
         var shards = names.ToList();
-        return shards.Count == 0 ? [] : [$"{Amounts.List(shards)} {(shards.Count == 1 ? "is" : "are")} {what}"];
+        var verb = shards.Count == 1 ? "is" : "are";
+        return shards.Count == 0 ? [] : [$"{Amounts.List(shards)} {verb} {what}"];
     }
 }
