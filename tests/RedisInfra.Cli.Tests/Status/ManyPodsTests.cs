@@ -5,13 +5,18 @@ using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Contract.Pods;
-using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Cli.Tests.Status;
 
 public sealed class ManyPodsTests
 {
-    /// <summary>No pod answers before many have been asked.</summary>
+    /// <summary>Three pods show whether their node answers. Each refused tunnel takes two requests.</summary>
+    private const int FirstRequests = 3 * 2;
+
+    /// <summary>The width with which the gate of a client begins.</summary>
+    private const int AtOnce = 16;
+
+    /// <summary>After the first requests, no pod answers before many have been asked.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -23,9 +28,10 @@ public sealed class ManyPodsTests
         {
             if (!request.Contains("/portforward"))
                 return Task.CompletedTask;
-            if (Interlocked.Increment(ref asked) == Concurrently.Limit)
+            var number = Interlocked.Increment(ref asked);
+            if (number == FirstRequests + AtOnce)
                 many.SetResult();
-            return many.Task;
+            return number <= FirstRequests ? Task.CompletedTask : many.Task;
         };
         foreach (var shard in Enumerable.Range(0, 100))
         {
