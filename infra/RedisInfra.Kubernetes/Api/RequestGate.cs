@@ -4,8 +4,8 @@ namespace RedisInfra.Kubernetes;
 
 /// <summary>
 /// Bounds the reads and the opening tunnels of a client, so that a check doesn't overload the cluster that it checks.
-/// The gate halves its width when an answer is late, and widens with quick answers. A late request gives up its place,
-/// so neither dead pods nor requests that wait for other requests can block the gate.
+/// The gate halves its width when an answer is late, and widens with quick answers. A request gives up its place after
+/// <see cref="LongestStay"/>, so neither dead pods nor requests that wait for other requests can block the gate.
 /// </summary>
 internal sealed class RequestGate(TimeProvider time)
 {
@@ -14,6 +14,9 @@ internal sealed class RequestGate(TimeProvider time)
 
     /// <summary>Half of the shortest limit for an answer, and more than a tunnel to another continent needs.</summary>
     public static readonly TimeSpan LateAfter = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>A late request still loads the cluster. If it left earlier, such requests would pile up.</summary>
+    public static readonly TimeSpan LongestStay = 2 * LateAfter;
 
     private const double GrowthPerAnswer = 0.25;
     private static readonly TimeSpan s_quickAnswer = TimeSpan.FromSeconds(1);
@@ -57,18 +60,19 @@ internal sealed class RequestGate(TimeProvider time)
         }
     }
 
-    private void Leave(long enteredAt, bool isLate)
+    private void Leave(long enteredAt)
     {
         lock (_lock)
         {
             _taken--;
+            var stay = time.GetElapsedTime(enteredAt);
             // The requests that were under way at the last narrowing say nothing about the new width.
-            if (isLate && enteredAt >= _narrowedAt)
+            if (stay >= LateAfter && enteredAt >= _narrowedAt)
             {
                 _width = Math.Max(MinWidth, _width / 2);
                 _narrowedAt = time.GetTimestamp();
             }
-            else if (time.GetElapsedTime(enteredAt) < s_quickAnswer)
+            else if (stay < s_quickAnswer)
             {
                 _width = Math.Min(Concurrently.Limit, _width + GrowthPerAnswer);
             }
@@ -92,7 +96,7 @@ internal sealed class RequestGate(TimeProvider time)
             _gate = gate;
             _limit = limit;
             _enteredAt = time.GetTimestamp();
-            _timer = time.CreateTimer(_ => Leave(isLate: true), null, LateAfter, Timeout.InfiniteTimeSpan);
+            _timer = time.CreateTimer(_ => Leave(), null, LongestStay, Timeout.InfiniteTimeSpan);
         }
 
         /// <summary>A tunnel calls this for every answer, because each shows that the work makes progress.</summary>
@@ -107,14 +111,14 @@ internal sealed class RequestGate(TimeProvider time)
             if (Interlocked.Exchange(ref _hasEnded, 1) == 1)
                 return;
             _timer.Dispose();
-            Leave(isLate: false);
+            Leave();
             _limit?.CountRequests(queued: 0, sent: -1);
         }
 
-        private void Leave(bool isLate)
+        private void Leave()
         {
             if (Interlocked.Exchange(ref _hasLeft, 1) == 0)
-                _gate.Leave(_enteredAt, isLate);
+                _gate.Leave(_enteredAt);
         }
     }
 }

@@ -11,6 +11,7 @@ internal sealed class PortForwardStream(ChannelSocket socket, string description
     private const int PortBytes = 2; // each channel begins with the port's number
     private readonly int[] _toSkip = [PortBytes, PortBytes];
     private ReadOnlyMemory<byte> _rest;
+    private bool _hasAsked;
 
     public override bool CanRead => true;
 
@@ -43,15 +44,20 @@ internal sealed class PortForwardStream(ChannelSocket socket, string description
             _rest = data;
         }
 
-        place?.NoteAnswer();
+        // An agent's greeting is no answer: its work only begins with the request.
+        if (_hasAsked)
+            place?.NoteAnswer();
         var count = Math.Min(buffer.Length, _rest.Length);
         _rest.Span[..count].CopyTo(buffer.Span);
         _rest = _rest[count..];
         return count;
     }
 
-    public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
-        buffer.Length == 0 ? ValueTask.CompletedTask : socket.SendAsync(Data, buffer, cancellationToken);
+    public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        _hasAsked = true;
+        return buffer.Length == 0 ? ValueTask.CompletedTask : socket.SendAsync(Data, buffer, cancellationToken);
+    }
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();

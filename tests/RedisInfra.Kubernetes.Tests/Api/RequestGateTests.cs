@@ -41,7 +41,7 @@ public sealed class RequestGateTests
         for (var wave = 0; wave < 4; wave++)
         {
             widths.Add((await FillAsync()).Count);
-            _time.Advance(RequestGate.LateAfter);
+            _time.Advance(RequestGate.LongestStay);
         }
 
         for (var answer = 0; answer < 200; answer++)
@@ -52,13 +52,23 @@ public sealed class RequestGateTests
     }
 
     [Fact]
+    public async Task Enter_LateRequestsAreStillUnderWay_Waits()
+    {
+        await FillAsync();
+
+        _time.Advance(RequestGate.LateAfter);
+
+        Assert.Empty(await FillAsync());
+    }
+
+    [Fact]
     public async Task Limit_OfARequestThatQueues_StartsBehindTheGate()
     {
         await TakeAsync(RequestGate.FirstWidth);
         using var limit = new AnswerLimit(TimeSpan.FromSeconds(1), _time, default);
 
         var entering = _gate.EnterAsync(limit.Token);
-        _time.Advance(RequestGate.LateAfter);
+        _time.Advance(RequestGate.LongestStay);
         await entering.WaitAsync(s_deadline);
 
         Assert.False(limit.HasExpired);
