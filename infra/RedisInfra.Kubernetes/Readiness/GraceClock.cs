@@ -4,6 +4,21 @@ namespace RedisInfra.Kubernetes.Readiness;
 internal sealed class GraceClock(ReadinessOptions options)
 {
     private readonly Dictionary<(ReasonKind Kind, string About), TimeSpan> _since = [];
+    private int _mostReadyPods;
+
+    /// <summary>When more pods than ever were ready. The timeout of the whole wait counts from then.</summary>
+    public TimeSpan LastProgress { get; private set; }
+
+    /// <summary>Many pods on few nodes start slowly, so each further pod that is ready restarts all periods.</summary>
+    public void CountReadyPods(int count, TimeSpan now)
+    {
+        if (count <= _mostReadyPods)
+            return;
+
+        _mostReadyPods = count;
+        LastProgress = now;
+        _since.Clear();
+    }
 
     /// <summary>
     /// The reasons whose grace period is over at <paramref name="now"/>, and the time when the next grace period ends

@@ -11,8 +11,8 @@ public sealed record ReadinessOptions
     public static TimeSpan DefaultTimeout { get; } = TimeSpan.FromMinutes(10);
 
     /// <value>
-    /// The limit of the whole wait; default as in the official provider: 5 min for a PersistentVolumeClaim, 10 min for
-    /// the rest.
+    /// The limit of the wait, which starts again with each further pod that is ready; default as in the official
+    /// provider: 5 min for a PersistentVolumeClaim, 10 min for the rest.
     /// </value>
     public TimeSpan? Timeout { get; init; }
 

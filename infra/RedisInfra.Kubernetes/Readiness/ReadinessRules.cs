@@ -119,6 +119,9 @@ public static class ReadinessRules
 /// <param name="Reasons">The reasons why it isn't ready, as far as the cluster reports them.</param>
 public sealed record ReadinessState(bool IsReady, string Summary, IReadOnlyList<NotReadyReason> Reasons)
 {
+    /// <summary>How many pods of a workload that isn't ready are ready.</summary>
+    internal int ReadyPods { get; init; }
+
     internal static ReadinessState Ready { get; } = new(true, "ready", []);
 
     internal static ReadinessState Waiting(string summary, params IReadOnlyList<NotReadyReason> reasons) =>

@@ -33,7 +33,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         while (true)
         {
             var elapsed = _time.GetElapsedTime(start);
-            var next = timeout;
+            var next = clock.LastProgress + timeout;
             if (await run.SnapshotAsync(cancellationToken) is { } snapshot)
             {
                 var (live, related) = snapshot;
@@ -42,11 +42,13 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                     return live;
 
                 var reportAt = progress.Update(state, elapsed);
+                clock.CountReadyPods(state.ReadyPods, elapsed);
                 var (expired, due) = clock.Update(state.Reasons, elapsed);
-                if (expired.Count > 0 || elapsed >= timeout)
+                var deadline = clock.LastProgress + timeout;
+                if (expired.Count > 0 || elapsed >= deadline)
                     throw await GiveUpAsync(live, state, expired, timeout, cancellationToken);
 
-                next = due is { } early && early < timeout ? early : timeout;
+                next = due is { } early && early < deadline ? early : deadline;
                 // The message about a load balancer changes at this time, even if no object does.
                 var adviceAt = ReadinessRules.UsualLoadBalancerDelay;
                 if (elapsed < adviceAt && adviceAt < next)
@@ -54,7 +56,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 if (reportAt < next)
                     next = reportAt.Value;
             }
-            else if (elapsed >= timeout)
+            else if (elapsed >= next)
             {
                 throw await GiveUpAsync(
                     target, ReadinessState.Waiting("its state couldn't be read"), [], timeout, cancellationToken);

@@ -75,13 +75,14 @@ internal static class WorkloadRules
         var unready = pods.Where(pod => !PodDiagnosis.IsReady(pod))
             .OrderBy(pod => pod.Name(), StringComparer.Ordinal).ToList();
         List<string> parts = headline == "" ? [] : [headline];
-        parts.Add(string.Create(CultureInfo.InvariantCulture, $"{pods.Count - unready.Count} of {desired} pods ready"));
+        var ready = pods.Count - unready.Count;
+        parts.Add(string.Create(CultureInfo.InvariantCulture, $"{ready} of {desired} pods ready"));
         parts.AddRange(unready.Take(MaxNamedPods).Select(pod => $"{pod.Name()}: {PodDiagnosis.Describe(pod)}"));
         if (unready.Count > MaxNamedPods)
             parts.Add($"{unready.Count - MaxNamedPods} more");
 
         var podReasons = unready.SelectMany(pod => PodDiagnosis.Diagnose(pod, events));
-        return ReadinessState.Waiting(string.Join("; ", parts), [.. workloadReasons, .. podReasons]);
+        return new(IsReady: false, string.Join("; ", parts), [.. workloadReasons, .. podReasons]) { ReadyPods = ready };
     }
 
     private static bool IsUpdated(V1StatefulSet set)

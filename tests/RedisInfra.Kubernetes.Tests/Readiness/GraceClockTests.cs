@@ -28,6 +28,19 @@ public sealed class GraceClockTests
     }
 
     [Fact]
+    public void Update_MorePodsThanEverAreReady_StartsAnew()
+    {
+        At(0, s_crash);
+        _clock.CountReadyPods(20, TimeSpan.FromSeconds(50));
+        Assert.Equal((0, 110.0), At(50, s_crash));
+
+        _clock.CountReadyPods(19, TimeSpan.FromSeconds(60));
+        _clock.CountReadyPods(20, TimeSpan.FromSeconds(70));
+        Assert.Equal((1, null), At(110, s_crash));
+        Assert.Equal(50, _clock.LastProgress.TotalSeconds);
+    }
+
+    [Fact]
     public void Update_SeveralReasons_TheShortestGraceIsNext()
     {
         Assert.Equal((0, 5.0), At(0, s_crash, s_quota, s_probe));
