@@ -186,8 +186,11 @@ internal class ServerSupervisor : RedisSupervisor
         finally
         {
             if (decision != _state.Decision)
+            {
                 Pod.Log.Write($"{decision.Step}", decision.Reason);
-            _state = _state with { Decision = decision };
+                _state = _state with { Decision = decision, DecidedAt = Pod.Time.GetTimestamp() };
+            }
+
             await ExecuteAsync(decision.Step, server);
         }
 
@@ -201,7 +204,10 @@ internal class ServerSupervisor : RedisSupervisor
         {
             ServerStep.Prepare or ServerStep.Open => TimeSpan.Zero,
             ServerStep.Serve or ServerStep.Snapshot => ServingInterval,
-            _ => Damage is null ? WaitingInterval : ServingInterval,
+            _ when Damage is not null => ServingInterval,
+            // Each of these steps lists the volume, and the kubelet of a busy node may need minutes.
+            _ when server is ServerObservation.Absent => BackOff(_state.DecidedAt),
+            _ => WaitingInterval,
         };
     }
 
@@ -370,6 +376,9 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     private sealed record State(ServerDecision Decision)
     {
+        /// <summary>The timestamp since which the decision is the same.</summary>
+        public long DecidedAt { get; init; }
+
         public CheckedFiles? Check { get; init; }
 
         /// <summary>Whether the volume is known to have <see cref="Fence"/>.</summary>
