@@ -43,8 +43,13 @@ internal sealed class FakeServers(FakeKubernetes cluster)
         metadata?.Remove("annotations");
         var manager = metadata is null ? FieldOwners.Creator : DeclaredObject.FieldManager;
         var fields = TamperedNamespace.FieldsOf(manager, ownsReplicas: true);
-        cluster.Apply(manifest)["metadata"]!["managedFields"] = new JsonArray(fields);
-        Run();
+        var stored = cluster.Apply(manifest);
+        stored["metadata"]!["managedFields"] = new JsonArray(fields);
+        if (stored.Kind() is Kinds.StatefulSet or Kinds.Deployment)
+            cluster.RunPodsOf(stored);
+        if (KeepsRevisions && stored.Kind() == Kinds.StatefulSet)
+            cluster.AddRevisionOf(stored);
+        BindPvcsAndServices();
     }
 
     /// <summary>Each workload has its pods, each PVC its volume, and each Service its endpoints.</summary>
@@ -54,7 +59,11 @@ internal sealed class FakeServers(FakeKubernetes cluster)
             cluster.RunPodsOf(workload);
         if (KeepsRevisions)
             cluster.OfKind(Kinds.StatefulSet).ForEach(cluster.AddRevisionOf);
+        BindPvcsAndServices();
+    }
 
+    private void BindPvcsAndServices()
+    {
         foreach (var pvc in cluster.OfKind(Kinds.Pvc).Where(pvc => pvc["status"] is null))
         {
             var size = $"{pvc["spec"]!["resources"]!["requests"]!["storage"]}";

@@ -27,6 +27,11 @@ public sealed class TunnelCountTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    public Task Observe_TheLargestPool_OpensOneTunnelToEachPod() =>
+        Observe_AnySize_OpensOneTunnelToEachPod("twemproxy", ShardLayout.MaxCount);
+
+    [Fact]
     public async Task Observe_AnAgentIsSilent_AsksItAgain_AndItsServerDirectly()
     {
         var stack = await FakeStack.DeployAsync("twemproxy", "shards: 3");
