@@ -23,11 +23,7 @@ internal sealed class AgentReader(
     NodeAwareConnector connector, ObjectReader objects, Dictionary<string, (ObservedPod Pod, V1Pod Model)> pods,
     TimeProvider time) : IMemberConnector
 {
-    /// <summary>Many silent agents mean overloaded nodes, and the attempt that counts must not add to that.</summary>
-    private const int SecondAttemptsAtOnce = 3;
-
     private readonly ConcurrentDictionary<string, TaskCompletionSource<ObservedPod>> _firstAnswers = new();
-    private readonly SemaphoreSlim _secondAttempts = new(SecondAttemptsAtOnce);
 
     /// <summary>Whether to ask for users and settings that were changed by hand, too.</summary>
     public bool FindsDrift { get; init; }
@@ -50,18 +46,7 @@ internal sealed class AgentReader(
         // A busy machine or a short pause can make one attempt time out.
         var isUnanswered = first.AgentFailure is { IsNodeUnreachable: false }
             || first.Agent?.Health?.HasTimedOut() is true;
-        if (!isUnanswered)
-            return first;
-
-        await _secondAttempts.WaitAsync(cancellationToken);
-        try
-        {
-            return (await AskOnceAsync(pod.Name, relayPort: null, cancellationToken)).Pod;
-        }
-        finally
-        {
-            _secondAttempts.Release();
-        }
+        return isUnanswered ? (await AskOnceAsync(pod.Name, relayPort: null, cancellationToken)).Pod : first;
     }
 
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
