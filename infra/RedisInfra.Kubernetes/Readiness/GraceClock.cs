@@ -6,18 +6,16 @@ internal sealed class GraceClock(ReadinessOptions options)
     private readonly Dictionary<(ReasonKind Kind, string About), TimeSpan> _since = [];
     private int _mostReadyPods;
 
-    /// <summary>When more pods than ever were ready. The timeout of the whole wait counts from then.</summary>
-    public TimeSpan LastProgress { get; private set; }
-
     /// <summary>Many pods on few nodes start slowly, so each further pod that is ready restarts all periods.</summary>
-    public void CountReadyPods(int count, TimeSpan now)
+    /// <returns>Whether more pods are ready than ever before.</returns>
+    public bool NoteProgress(int readyPods)
     {
-        if (count <= _mostReadyPods)
-            return;
+        if (readyPods <= _mostReadyPods)
+            return false;
 
-        _mostReadyPods = count;
-        LastProgress = now;
+        _mostReadyPods = readyPods;
         _since.Clear();
+        return true;
     }
 
     /// <summary>

@@ -30,10 +30,11 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         var progress = new ProgressReport(report);
         var start = _time.GetTimestamp();
         var timeout = _options.TimeoutOf(target);
+        var deadline = timeout;
         while (true)
         {
             var elapsed = _time.GetElapsedTime(start);
-            var next = clock.LastProgress + timeout;
+            var next = deadline;
             if (await run.SnapshotAsync(cancellationToken) is { } snapshot)
             {
                 var (live, related) = snapshot;
@@ -42,9 +43,9 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                     return live;
 
                 var reportAt = progress.Update(state, elapsed);
-                clock.CountReadyPods(state.ReadyPods, elapsed);
+                if (clock.NoteProgress(state.ReadyPods))
+                    deadline = elapsed + timeout;
                 var (expired, due) = clock.Update(state.Reasons, elapsed);
-                var deadline = clock.LastProgress + timeout;
                 if (expired.Count > 0 || elapsed >= deadline)
                     throw await GiveUpAsync(live, state, expired, timeout, cancellationToken);
 
@@ -56,7 +57,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 if (reportAt < next)
                     next = reportAt.Value;
             }
-            else if (elapsed >= next)
+            else if (elapsed >= deadline)
             {
                 throw await GiveUpAsync(
                     target, ReadinessState.Waiting("its state couldn't be read"), [], timeout, cancellationToken);

@@ -31,13 +31,12 @@ public sealed class GraceClockTests
     public void Update_MorePodsThanEverAreReady_StartsAnew()
     {
         At(0, s_crash);
-        _clock.CountReadyPods(20, TimeSpan.FromSeconds(50));
+        Assert.True(_clock.NoteProgress(20));
         Assert.Equal((0, 110.0), At(50, s_crash));
 
-        _clock.CountReadyPods(19, TimeSpan.FromSeconds(60));
-        _clock.CountReadyPods(20, TimeSpan.FromSeconds(70));
+        Assert.False(_clock.NoteProgress(19));
+        Assert.False(_clock.NoteProgress(20));
         Assert.Equal((1, null), At(110, s_crash));
-        Assert.Equal(50, _clock.LastProgress.TotalSeconds);
     }
 
     [Fact]
