@@ -1,7 +1,6 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Net.WebSockets;
 using Microsoft.Extensions.Time.Testing;
+using RedisInfra.Kubernetes.Tests.Access;
 
 namespace RedisInfra.Kubernetes.Tests.Api;
 
@@ -14,9 +13,15 @@ public sealed class TunnelGateTests
         var gate = new RequestGate(new FakeTimeProvider());
         var places = await Task.WhenAll(
             Enumerable.Range(0, RequestGate.FirstWidth).Select(_ => gate.EnterAsync(default)));
-        using var listener = new HttpListener();
-        var (socket, pod) = await ConnectAsync(listener, deadline.Token);
-        await using var tunnel = new PortForwardStream(socket, "pod", places[0]);
+        var accepted = new TaskCompletionSource<WebSocket>();
+        await using var server = await TlsServer.StartAsync(async request =>
+        {
+            accepted.SetResult(await request.WebSockets.AcceptWebSocketAsync("v4.channel.k8s.io"));
+            // Ends with the client's connection.
+            await Task.Delay(Timeout.Infinite, request.RequestAborted);
+        });
+        await using var tunnel = new PortForwardStream(await OpenAsync(server, deadline.Token), "pod", places[0]);
+        var pod = await accepted.Task;
 
         await PassAsync([0, 0, 0, (byte)'\n']);
         var next = gate.EnterAsync(default);
@@ -34,23 +39,11 @@ public sealed class TunnelGateTests
         }
     }
 
-    private static async Task<(ChannelSocket Client, WebSocket Server)> ConnectAsync(
-        HttpListener listener, CancellationToken cancellationToken)
+    private static async Task<ChannelSocket> OpenAsync(TlsServer server, CancellationToken cancellationToken)
     {
-        var address = new Uri($"http://127.0.0.1:{FindFreePort()}/");
-        listener.Prefixes.Add($"{address}");
-        listener.Start();
-        using var http = new HttpMessageInvoker(new SocketsHttpHandler { UseProxy = false });
-        var opening = ChannelSocket.TryOpenAsync(http, address, cancellationToken);
-        var request = await listener.GetContextAsync().WaitAsync(cancellationToken);
-        var accepted = await request.AcceptWebSocketAsync("v4.channel.k8s.io");
-        return ((await opening).Socket!, accepted.WebSocket);
-    }
-
-    private static int FindFreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
+        var handler = new SocketsHttpHandler { UseProxy = false };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null;
+        using var http = new HttpMessageInvoker(handler);
+        return (await ChannelSocket.TryOpenAsync(http, new Uri(server.Url), cancellationToken)).Socket!;
     }
 }
