@@ -29,18 +29,21 @@ public sealed class WalkSettingsTests
         foreach (var topology in Topology.All.Select(topology => topology.Word))
         {
             var steps = new Steps(topology, "prod", new Random(1));
-            var smallest = steps.Smallest(s_empty);
             var settings = Setting.AllOf(topology).Where(setting => !setting.IsDirective).ToList();
+            // Some values need many shards.
+            var shards = settings.Where(setting => setting.Path.EndsWith("shards", StringComparison.Ordinal));
+            var plain = shards.Aggregate(
+                steps.Smallest(s_empty), (file, setting) => steps.With(file, setting, setting.Values[^1]));
             foreach (var setting in settings.Where(HasListedValues))
             {
                 var withGroup =
                     from outer in settings
                     where setting.Group?.StartsWith(outer.Path, StringComparison.Ordinal) is true
                     from value in outer.Values
-                    let file = steps.With(smallest, outer, value)
+                    let file = steps.With(plain, outer, value)
                     where file.Find($"{Steps.Name}.{setting.Group}") is not null
                     select file;
-                if ((setting.Group is null ? smallest : withGroup.FirstOrDefault()) is not { } before)
+                if ((setting.Group is null ? plain : withGroup.FirstOrDefault()) is not { } before)
                     continue;
                 foreach (var value in setting.Values)
                     refusals.Add(($"{setting.Path}: {value}", await ReadAsync(steps.With(before, setting, value))));

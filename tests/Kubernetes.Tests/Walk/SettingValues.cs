@@ -17,7 +17,7 @@ internal static class SettingValues
     private static readonly (string Pattern, string[] Values)[] s_sizes =
     [
         ("cluster:shards", ["3", "4", "5"]),
-        ("twemproxy:shards", ["1", "2", "3"]),
+        ("twemproxy:shards", ["1", "2", "3", "5"]),
         ("replicasPerShard", ["0", "1", "2"]),
         ("replicas", ["1", "2", "3"]),
         ("sentinels", ["3", "5"]),
@@ -90,7 +90,7 @@ internal static class SettingValues
         ("zookeeper:config", ["{ maxClientCnxns: '200' }"]),
         ("quorum", ["2"]),
         ("minReplicasToWrite", ["0", "1"]),
-        ("maxUnavailable", ["1"]),
+        ("maxUnavailable", ["1", "2"]),
         ("nodeTimeout", ["10s", "20s"]),
         ("downAfter", ["8s", "10s"]),
         ("failoverTimeout", ["30s"]),
