@@ -111,13 +111,15 @@ internal sealed partial class FakeKubernetes
     public List<JsonObject> PodsOf(string kind, string name, string @namespace) =>
         [.. OfKind(Kinds.Pod, @namespace).Where(pod => OwnerOf(pod.Name()) == OwnerOfPods(kind, name))];
 
+    public static bool Selects(JsonObject service, JsonObject pod) => service["spec"]!["selector"]!.AsObject()
+        .All(term => (string?)pod["metadata"]!["labels"]![term.Key] == (string?)term.Value);
+
     /// <summary>The Service leads to the pods that it selects now.</summary>
     public void AddEndpointsOf(JsonObject service)
     {
         var @namespace = service.Namespace()!;
-        var selector = service["spec"]!["selector"]!.AsObject();
         var endpoints = OfKind(Kinds.Pod, @namespace)
-            .Where(pod => selector.All(term => (string?)pod["metadata"]!["labels"]![term.Key] == (string?)term.Value))
+            .Where(pod => Selects(service, pod))
             .Select(pod => new { targetRef = new { kind = Kinds.Pod, name = pod.Name(), @namespace } });
         var labels = new JsonObject { ["kubernetes.io/service-name"] = service.Name() };
         Create(Kinds.EndpointSlice, service.Name(), new { endpoints }, labels, @namespace);

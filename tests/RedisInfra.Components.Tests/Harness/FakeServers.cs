@@ -46,30 +46,39 @@ internal sealed class FakeServers(FakeKubernetes cluster)
         var stored = cluster.Apply(manifest);
         stored["metadata"]!["managedFields"] = new JsonArray(fields);
         if (stored.Kind() is Kinds.StatefulSet or Kinds.Deployment)
-            cluster.RunPodsOf(stored);
-        if (KeepsRevisions && stored.Kind() == Kinds.StatefulSet)
-            cluster.AddRevisionOf(stored);
-        BindPvcsAndServices();
+            Run(stored);
+        if (stored.Kind() == Kinds.Service)
+            cluster.AddEndpointsOf(stored);
+        BindPvcs();
     }
 
     /// <summary>Each workload has its pods, each PVC its volume, and each Service its endpoints.</summary>
     public void Run()
     {
-        foreach (var workload in cluster.OfKind(Kinds.StatefulSet).Concat(cluster.OfKind(Kinds.Deployment)))
-            cluster.RunPodsOf(workload);
-        if (KeepsRevisions)
-            cluster.OfKind(Kinds.StatefulSet).ForEach(cluster.AddRevisionOf);
-        BindPvcsAndServices();
+        cluster.OfKind(Kinds.StatefulSet).ForEach(Run);
+        cluster.OfKind(Kinds.Deployment).ForEach(Run);
+        BindPvcs();
     }
 
-    private void BindPvcsAndServices()
+    private void Run(JsonObject workload)
+    {
+        var pods = cluster.PodsOf(workload.Kind(), workload.Name(), workload.Namespace()!);
+        pods.AddRange(cluster.RunPodsOf(workload));
+        if (KeepsRevisions && workload.Kind() == Kinds.StatefulSet)
+            cluster.AddRevisionOf(workload);
+
+        // Renewing the endpoints of all Services would take too long with 500 shards.
+        var services = cluster.OfKind(Kinds.Service)
+            .FindAll(service => pods.Exists(pod => FakeKubernetes.Selects(service, pod)));
+        services.ForEach(cluster.AddEndpointsOf);
+    }
+
+    private void BindPvcs()
     {
         foreach (var pvc in cluster.OfKind(Kinds.Pvc).Where(pvc => pvc["status"] is null))
         {
             var size = $"{pvc["spec"]!["resources"]!["requests"]!["storage"]}";
             cluster.AddPvc(pvc.Name(), size)["metadata"] = pvc["metadata"]!.DeepClone();
         }
-
-        cluster.OfKind(Kinds.Service).ForEach(cluster.AddEndpointsOf);
     }
 }

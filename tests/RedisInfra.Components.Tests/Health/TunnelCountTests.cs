@@ -26,10 +26,12 @@ public sealed class TunnelCountTests
         Assert.All(observation.Pods, pod => Assert.NotNull(pod.Agent));
     }
 
-    [Fact]
+    [Theory]
     [Trait("Category", "Slow")]
-    public Task Observe_TheLargestPool_OpensOneTunnelToEachPod() =>
-        Observe_AnySize_OpensOneTunnelToEachPod("twemproxy", ShardLayout.MaxCount);
+    [InlineData("twemproxy", ShardLayout.MaxCount)]
+    [InlineData("cluster", RedisClusterDefaults.MaxMembers / 2)]
+    public Task Observe_TheLargestSize_OpensOneTunnelToEachPod(string topology, int shards) =>
+        Observe_AnySize_OpensOneTunnelToEachPod(topology, shards);
 
     [Fact]
     public async Task Observe_AnAgentIsSilent_AsksItAgain_AndItsServerDirectly()
