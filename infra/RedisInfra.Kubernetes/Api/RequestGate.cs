@@ -16,7 +16,7 @@ internal sealed class RequestGate(TimeProvider time)
     public static readonly TimeSpan LateAfter = TimeSpan.FromSeconds(2.5);
 
     /// <summary>A late request still loads the cluster. If it left earlier, such requests would pile up.</summary>
-    public static readonly TimeSpan LongestStay = 2 * LateAfter;
+    public static readonly TimeSpan LongestStay = 4 * LateAfter;
 
     private const double GrowthPerAnswer = 0.25;
     private static readonly TimeSpan s_quickAnswer = TimeSpan.FromSeconds(1);

@@ -8,7 +8,6 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Health;
@@ -23,6 +22,8 @@ internal sealed class AgentReader(
     NodeAwareConnector connector, ObjectReader objects, Dictionary<string, (ObservedPod Pod, V1Pod Model)> pods,
     TimeProvider time) : IMemberConnector
 {
+    private const string Silence = "its agent doesn't answer in time";
+
     private readonly ConcurrentDictionary<string, TaskCompletionSource<ObservedPod>> _firstAnswers = new();
 
     /// <summary>Whether to ask for users and settings that were changed by hand, too.</summary>
@@ -72,8 +73,6 @@ internal sealed class AgentReader(
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
         connector.GossipIpAsync(member, cancellationToken);
 
-    private static string Silence => $"its agent gave no answer within {Amounts.Time(ServerReader.Timeout)}";
-
     private static bool IsServing(ObservedPod pod) =>
         pod is { IsReady: true, Container: ServerContainers.Redis or ServerContainers.Sentinel };
 
@@ -95,8 +94,12 @@ internal sealed class AgentReader(
         try
         {
             tunnel = await connector.ConnectAsync(new Member(name, 0, 0, name, PodLayout.CallPort), cancellationToken);
-            using var limit = new AnswerLimit(ServerReader.Timeout, time, cancellationToken);
-            var reply = await PodAgent.SendAsync(tunnel, new AgentRequest(credential, call), limit.Token);
+            using (var greeting = new AnswerLimit(ServerReader.Timeout, time, cancellationToken))
+                await PodAgent.ReadGreetingAsync(tunnel, greeting.Token);
+
+            // An agent that greets is alive. On a busy node, giving up early and asking again only doubles its work.
+            using var limit = new AnswerLimit(Timeouts.Read, time, cancellationToken);
+            var reply = await PodAgent.AskAsync(tunnel, new AgentRequest(credential, call), limit.Token);
             var answered = WithReply(pod, reply, findsDrift);
             if (relayPort is null || reply.Health is not { ClientError: null })
                 return (answered, null);

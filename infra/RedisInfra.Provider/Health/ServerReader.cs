@@ -26,8 +26,8 @@ internal sealed class ServerReader(IMemberConnector connector, ObjectReader obje
     /// <summary>The limit for opening a tunnel, and for an answer. A server that works answers at once.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>The connector's own attempts must end first, so that it skips the other pods of the node.</summary>
-    private static readonly TimeSpan s_connectTimeout = (NodeAwareConnector.Attempts + 1) * Timeout;
+    /// <summary>The connector's own attempts and its call to the agent must end first.</summary>
+    private static readonly TimeSpan s_connectTimeout = (NodeAwareConnector.Attempts + 1) * Timeout + Timeouts.Read;
 
     public Task<ObservedTopology> ReadAsync(TopologyLogin topology, CancellationToken cancellationToken)
     {

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Declared;
@@ -47,7 +48,26 @@ public sealed class TunnelCountTests
         Assert.All(observation.Pods, pod => Assert.Null(pod.AgentFailure));
     }
 
-    private static async Task<(Observation, List<string> Tunnels)> ObserveAsync(FakeStack stack, string topology)
+    [Fact]
+    public async Task Observe_AnAgentGreetsAndAnswersSlowly_WaitsForIt()
+    {
+        var stack = await FakeStack.DeployAsync("twemproxy", "shards: 1");
+        var time = new FakeTimeProvider();
+        stack.Cluster.Agent = (pod, _) =>
+        {
+            if (pod == "cache-a-0")
+                time.Advance(ServerReader.Timeout * 1.5);
+            return stack.Servers.ReplyOf(pod);
+        };
+
+        var (observation, tunnels) = await ObserveAsync(stack, "twemproxy", time);
+
+        Assert.Null(observation.Pods.Single(pod => pod.Name == "cache-a-0").AgentFailure);
+        Assert.Single(tunnels, "cache-a-0");
+    }
+
+    private static async Task<(Observation, List<string> Tunnels)> ObserveAsync(
+        FakeStack stack, string topology, TimeProvider? time = null)
     {
         var check = stack.State["cache-last-check"].Inputs;
         object spec = topology == "cluster"
@@ -55,7 +75,7 @@ public sealed class TunnelCountTests
             : stack.State["cache-a-topology"].Inputs.Require<PoolSpec>("spec");
         stack.Cluster.Requests.Clear();
 
-        var observer = new DeploymentObserver(stack.Cluster.Environment(), KubernetesSettings.In(check)!);
+        var observer = new DeploymentObserver(stack.Cluster.Environment(time), KubernetesSettings.In(check)!);
         var observation = await observer.ObserveAsync(
             check.Require<Declaration>("spec"), [new TopologyLogin(spec, new(), CaSecret: null)], default);
         var tunnels = stack.Cluster.Requests.Where(request => request.Verb == "tunnel");
