@@ -1,5 +1,5 @@
 #!/bin/bash
-# node.sh off|on|heal|remove NODE, node.sh cut NODE peers|api|dns..., node.sh add NODE [ZONE]: what
+# node.sh off|on|heal|remove NODE, node.sh cut NODE peers|api|dns|nfs..., node.sh add NODE [ZONE]: what
 # `redisinfra lab node` does to a node of the running lab. Repeating an operation changes nothing.
 set -eu
 . "$(dirname "$0")/common.sh"

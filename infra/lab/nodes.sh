@@ -122,7 +122,7 @@ shut_down() {
   power_off "$1"
 }
 
-# cut_off NAME peers|api|dns: drops these packets silently, in both directions, also on open connections
+# cut_off NAME peers|api|dns|nfs: drops these packets silently, in both directions, also on open connections
 cut_off() {
   local peers="{ $POD_NET, $NODE_IPS }" incoming outgoing
   case $2 in
@@ -132,6 +132,7 @@ cut_off() {
       outgoing="ip daddr $HUB_IP tcp dport 6443 drop; oifname eth0 tcp sport 10250"
       ;;
     dns) incoming="ip saddr $HUB_IP th sport 53" outgoing="ip daddr $HUB_IP th dport 53" ;;
+    nfs) incoming="ip saddr $HUB_IP tcp sport 2049" outgoing="ip daddr $HUB_IP tcp dport 2049" ;;
   esac
   inside "$HUB-$1" nft -f - << RULES
 table ip cut {

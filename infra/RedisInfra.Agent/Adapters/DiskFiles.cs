@@ -96,6 +96,7 @@ internal sealed class DiskFiles : IFiles
         original.Position = omitted.End;
         original.CopyTo(copy);
         copy.Flush(flushToDisk: true);
+        File.SetLastWriteTimeUtc(destination, File.GetLastWriteTimeUtc(source));
     }
 
     public void Link(string source, string destination) => SystemCalls.CreateHardLink(source, destination);

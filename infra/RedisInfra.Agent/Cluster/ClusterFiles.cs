@@ -12,8 +12,6 @@ namespace RedisInfra.Agent.Cluster;
 /// <summary>The files that only a member of a Redis Cluster has.</summary>
 internal sealed class ClusterFiles(ServerFiles server)
 {
-    private const string NodesFile = $"{PodLayout.DataFolder}/nodes.conf";
-    private const string ReplicationIdFile = $"{PodLayout.DataFolder}/redisinfra-replication-id";
     private const string MembersFile = $"{PodLayout.SetFolder}/{PodLayout.Members}";
     private const string BusPortFile = $"{PodLayout.RunFolder}/bus";
     private const string ServiceIpFile = $"{PodLayout.RunFolder}/service-ip";
@@ -21,7 +19,7 @@ internal sealed class ClusterFiles(ServerFiles server)
     private readonly Pod _pod = server.Pod;
 
     /// <inheritdoc cref="StartInput.ReplicationId"/>
-    public string? ReplicationId { get => field ??= ReadOptional(ReplicationIdFile); private set; }
+    public string? ReplicationId { get => field ??= ReadIfPresent(server.Data.ReplicationIdFile); private set; }
 
     public MemberNames Names => MemberNames.Create(_pod.Host, DeclaredMembers) with
     {
@@ -51,13 +49,13 @@ internal sealed class ClusterFiles(ServerFiles server)
         long.Parse(server.DeclaredValue(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
 
     /// <exception cref="IOException">nodes.conf can't be read. That must never look like a new member.</exception>
-    public NodeTable ReadNodes() => NodeTable.Parse(_pod.Files.Read(_pod.PathOf(NodesFile)) ?? "");
+    public NodeTable ReadNodes() => NodeTable.Parse(_pod.Files.Read(server.Data.NodesFile) ?? "");
 
     public void WriteNodes(NodeTable nodes)
     {
         if (server.Access.IsInternalTls)
             nodes = nodes with { Lines = [.. nodes.Lines.Select(Names.WithTlsPort)] };
-        _pod.Files.Write(_pod.PathOf(NodesFile), nodes.ToString());
+        _pod.Files.Write(server.Data.NodesFile, nodes.ToString());
     }
 
     public void ChooseBusPort(NodeTable known) =>
@@ -82,7 +80,7 @@ internal sealed class ClusterFiles(ServerFiles server)
         ReplicationId = id;
         try
         {
-            _pod.Files.Write(_pod.PathOf(ReplicationIdFile), id);
+            _pod.Files.Write(server.Data.ReplicationIdFile, id);
         }
         catch (IOException exception)
         {
@@ -113,12 +111,12 @@ internal sealed class ClusterFiles(ServerFiles server)
         if (ReadNodes().Self is not { HasSlots: false })
             return;
         _pod.Files.Delete(server.Data.SnapshotFile);
-        _pod.Files.Delete(_pod.PathOf(ReplicationIdFile));
+        _pod.Files.Delete(server.Data.ReplicationIdFile);
         if (_pod.Files.Exists(server.Data.AofFolder))
             server.Data.DeleteAof();
 
         // With an empty nodes.conf, Redis starts with a new node id.
-        _pod.Files.WriteEmpty(_pod.PathOf(NodesFile));
+        _pod.Files.WriteEmpty(server.Data.NodesFile);
         _pod.Log.Write("empty", "this member has left the cluster");
     }
 
@@ -136,10 +134,11 @@ internal sealed class ClusterFiles(ServerFiles server)
             parts.Where(part => part.Name.Contains(kind, StringComparison.Ordinal)).Sum(part => part.Length);
     }
 
+    private string? ReadOptional(string path) => ReadIfPresent(_pod.PathOf(path));
+
     /// <summary>
     /// Reads a file; null if it is missing. Checks for the file first, because exceptions are too slow for a missing
     /// file that is read each second.
     /// </summary>
-    private string? ReadOptional(string path) =>
-        _pod.Files.Exists(_pod.PathOf(path)) ? _pod.Files.Read(_pod.PathOf(path)) : null;
+    private string? ReadIfPresent(string fullPath) => _pod.Files.Exists(fullPath) ? _pod.Files.Read(fullPath) : null;
 }

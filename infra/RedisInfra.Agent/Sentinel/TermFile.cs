@@ -15,7 +15,7 @@ internal sealed class TermFile
     public TermFile(Pod pod)
     {
         _files = pod.Files;
-        _path = pod.PathOf(PodLayout.Terms);
+        _path = $"{pod.ServerFolder}/{Path.GetFileName(PodLayout.Terms)}";
         var stored = Document.Read<TermHistory>(_files.Read(_path));
         History = stored.Value ?? new([]);
         IsUnreadable = stored.Flaw is not null;

@@ -17,7 +17,17 @@ internal sealed class DataFolder(Pod pod)
         ["temp-rewriteaof-*.aof", "temp-appendonly.aof.*", "nodes.conf.tmp-*"];
 
     private readonly IFiles _files = pod.Files;
-    private readonly string _path = pod.PathOf(PodLayout.DataFolder);
+    private readonly string _path = pod.ServerFolder;
+
+    /// <summary>Files that are set aside stay at the top of the volume, whichever folder the server uses.</summary>
+    private readonly string _volume = pod.PathOf(PodLayout.DataFolder);
+
+    /// <summary>The line for redis.conf; empty if the server uses the declared folder.</summary>
+    public string Config => _path == _volume ? "" : $"dir {ConfigText.Quote(_path)}\n";
+
+    public string NodesFile => $"{_path}/nodes.conf";
+
+    public string ReplicationIdFile => $"{_path}/redisinfra-replication-id";
 
     public string SnapshotFile => $"{_path}/dump.rdb";
 
@@ -98,7 +108,7 @@ internal sealed class DataFolder(Pod pod)
         _files.WriteEmpty(AofEndedMarker);
     }
 
-    public void SetAofAside() => AsideFolder.Move(pod, _path, "outdated", AofFolder);
+    public void SetAofAside() => AsideFolder.Move(pod, _volume, "outdated", AofFolder);
 
     /// <summary>
     /// Deletes the files that a killed server was writing. Call it only while no server runs. Errors are only logged,
@@ -157,12 +167,26 @@ internal sealed class DataFolder(Pod pod)
         }
     }
 
+    /// <summary>Makes the next server append to a new part of the AOF. It leaves a damaged AOF alone.</summary>
+    public void BeginAofPart()
+    {
+        if (!List().HasAof || Check(loadsTruncated: true).Damage is not null)
+            return;
+
+        // A server only accepts an incomplete command at the end of the last part.
+        if (Check(loadsTruncated: false).Truncation is var (last, length))
+            _files.Truncate($"{AofFolder}/{last}", length);
+        var (manifest, part) = AofFormat.AddPart(_files.ReadRequired(AofManifest));
+        _files.WriteEmpty($"{AofFolder}/{part}");
+        _files.Write(AofManifest, manifest);
+    }
+
     /// <summary>Copies all data files, and then truncates one part of the AOF.</summary>
     /// <returns>The folder with the copy.</returns>
     /// <exception cref="IOException">The copy has failed, and nothing was changed.</exception>
     public string TruncateAof(string part, long length)
     {
-        var copy = AsideFolder.Create(pod, _path, "damaged");
+        var copy = AsideFolder.Create(pod, _volume, "damaged");
         try
         {
             _files.CreateFolder(InCopy(AofFolder));
@@ -186,7 +210,7 @@ internal sealed class DataFolder(Pod pod)
     /// load the snapshot.
     /// </summary>
     /// <returns>The folder with the files.</returns>
-    public string SetAside() => AsideFolder.Move(pod, _path, "damaged", SnapshotFile, AofFolder);
+    public string SetAside() => AsideFolder.Move(pod, _volume, "damaged", SnapshotFile, AofFolder);
 
     private static bool IsTemporary(string name)
     {

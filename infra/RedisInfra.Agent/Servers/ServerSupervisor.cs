@@ -345,7 +345,7 @@ internal class ServerSupervisor : RedisSupervisor
         var configuration = Files.Configure(prepared);
         Files.Data.MarkConversion(configuration.State.Conversion);
         Files.WriteTlsFiles(configuration);
-        var config = configuration.Render();
+        var config = Files.Data.Config + configuration.Render();
         if (Files.Data.ReadFence() is { } fence)
         {
             Pod.Log.Write("fence", "a takeover has fenced this server, so it takes no writes");

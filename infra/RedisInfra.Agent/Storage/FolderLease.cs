@@ -29,6 +29,9 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
 
     public bool IsOwn => Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid;
 
+    /// <summary>Whether the lease had the mark of an expiry after the last step.</summary>
+    public bool FollowsExpiry { get; private set; }
+
     /// <param name="isFolderInUse">Whether this pod's server may have begun to use the folder.</param>
     /// <param name="mayAcquire">Whether a lease that is available may be taken now.</param>
     /// <returns>The step that was done.</returns>
@@ -46,6 +49,7 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
         var step = LeasePlanner.Next(_podUid, lease, _unchangedChecks, isFolderInUse, _wasHeld);
         if (step is LeaseStep.Create or LeaseStep.Take && !mayAcquire)
             step = LeaseStep.Wait;
+        FollowsExpiry = LeasePlanner.FollowsExpiry(lease, step, _unchangedChecks);
 
         if (step == LeaseStep.Create)
             Create();
@@ -59,7 +63,18 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
     public void Release()
     {
         if (Read() is { } lease && LeasePlanner.HolderOf(lease) == _podUid)
+        {
+            FollowsExpiry = LeasePlanner.FollowsExpiry(lease, LeaseStep.Renew, unchangedChecks: 0);
             Pass(lease, LeasePlanner.Nobody);
+        }
+    }
+
+    /// <summary>Removes the mark of an expiry. Call it right after a step that has kept the lease.</summary>
+    /// <exception cref="IOException">The lease is lost, or the volume can't be written.</exception>
+    public void ForgetExpiry()
+    {
+        FollowsExpiry = false;
+        Rename(_own!, _podUid);
     }
 
     /// <summary>Watches the lease long enough to see a renewal. It changes nothing.</summary>
@@ -127,7 +142,7 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
 
     private void Pass(string lease, string holder)
     {
-        var next = LeasePlanner.NextName(lease, holder);
+        var next = LeasePlanner.NextName(lease, holder, FollowsExpiry);
         var leftovers = Names().Where(name => name != lease && name != next).ToList();
         Rename(lease, holder);
         foreach (var name in leftovers)
@@ -136,7 +151,7 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
 
     private void Rename(string lease, string holder)
     {
-        var next = LeasePlanner.NextName(lease, holder);
+        var next = LeasePlanner.NextName(lease, holder, FollowsExpiry);
         _files.Move($"{_folder}/{lease}", $"{_folder}/{next}");
         _own = holder == _podUid ? next : null;
     }
@@ -148,12 +163,14 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
     private void Create()
     {
         var draft = $"{_folder}-{_podUid}";
+        var name = LeasePlanner.NextName(null, _podUid, FollowsExpiry);
         _files.CreateFolder(draft);
         try
         {
-            _files.WriteEmpty($"{draft}/{LeasePlanner.NextName(null, _podUid)}");
+            _files.WriteEmpty($"{draft}/{name}");
             _files.DeleteFolder(_folder, recursive: false);
             _files.Move(draft, _folder);
+            _own = name;
         }
         catch (IOException)
         {

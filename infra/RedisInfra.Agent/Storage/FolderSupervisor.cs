@@ -27,6 +27,9 @@ internal sealed class FolderSupervisor : Supervisor
     private readonly Func<Supervisor> _createSupervisor;
     private readonly TaskCompletionSource _accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Null for ZooKeeper.</summary>
+    private readonly FolderIsolation? _isolation;
     private VolumeEventFile? _events;
     private State _state = new(Server: null, Obstacle: "the agent has just started");
 
@@ -36,6 +39,7 @@ internal sealed class FolderSupervisor : Supervisor
         _kind = kind;
         _folders = folders;
         _createSupervisor = createSupervisor;
+        _isolation = kind == ServerKind.Zookeeper ? null : new(pod, folders[0]);
         // After a restart of the agent alone, the server must stay ready even if its volume hangs.
         if (FindServerProcesses().Count > 0)
             Accept();
@@ -82,7 +86,7 @@ internal sealed class FolderSupervisor : Supervisor
         if (call is AgentCall.DescribeFolders)
             return OwnedFolder.DescribeAsync(_folders, areAccepted: _state.Server is not null);
         if (_state.Server is { } server)
-            return server.AnswerAsync(call);
+            return ForwardAsync(call, server);
         return call is AgentCall.GetStatus or AgentCall.CheckHealth
             ? base.AnswerAsync(call)
             : Task.FromResult(new AgentReply(AgentOutcome.NoServer, _state.Obstacle));
@@ -125,6 +129,15 @@ internal sealed class FolderSupervisor : Supervisor
         return Task.FromResult(LeasePlanner.CheckInterval);
     }
 
+    private async Task<AgentReply> ForwardAsync(AgentCall call, Supervisor server)
+    {
+        var reply = await server.AnswerAsync(call);
+        var sharesFiles = _isolation is not null && _folders[0].Lease.FollowsExpiry;
+        return sharesFiles && reply.Health is { } health
+            ? reply with { Health = health with { SharesFiles = true } }
+            : reply;
+    }
+
     private void Report(string obstacle)
     {
         if (obstacle != _state.Obstacle)
@@ -156,6 +169,8 @@ internal sealed class FolderSupervisor : Supervisor
         // The former holder may have changed the folders until a moment ago.
         if (!_folders.All(folder => TryToPrepare(folder, assignment, configuration)))
             return "the data folder has changed while its lease was acquired";
+        if (_isolation?.Advance() is false)
+            return "the former pod's lease has expired, so the files are being copied out of its reach";
         Accept();
         return null;
     }

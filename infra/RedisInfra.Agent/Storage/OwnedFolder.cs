@@ -1,4 +1,3 @@
-using System.IO.Enumeration;
 using RedisInfra.Agent.Events;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Zookeeper;
@@ -40,9 +39,12 @@ internal sealed class OwnedFolder
         Member = other ?? pod.Variable(PodLayout.Member);
         _ownFiles = $"{_path}/.redisinfra";
         Lease = new(pod, _ownFiles, RecordFile);
+        Generations = new(pod, _path);
     }
 
     public FolderLease Lease { get; }
+
+    public Generations Generations { get; }
 
     public string EventsPath => $"{_ownFiles}/{EventFile.Name}";
 
@@ -146,13 +148,5 @@ internal sealed class OwnedFolder
     private IReadOnlyList<int>? ReadVoters() =>
         _mountPath == PodLayout.DataFolder ? new ZookeeperFiles(_pod).ReadVoters() : null;
 
-    /// <summary>The matching files and folders, in the order of the patterns.</summary>
-    private List<FileEntry> Entries(string[] patterns)
-    {
-        var entries = _pod.Files.List(_path);
-        return [.. patterns.SelectMany(pattern => entries.Where(entry => Matches(pattern, entry)))];
-
-        static bool Matches(string pattern, FileEntry entry) =>
-            FileSystemName.MatchesSimpleExpression(pattern, entry.Name, ignoreCase: false);
-    }
+    private List<FileEntry> Entries(string[] patterns) => _pod.Files.Find(Generations.FindCurrent(), patterns);
 }

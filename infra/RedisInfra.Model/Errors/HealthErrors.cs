@@ -271,6 +271,13 @@ public static class HealthErrors
         Remedy: "Check your application's data from that time. `redisinfra events` shows the failover.",
         Severity.Warning);
 
+    public static readonly DiagnosticDescriptor FilesShared = new(
+        "RI4958",
+        Text: "The lease of the server's former pod has expired, and the files couldn't be copied out of its reach.",
+        Cause: "If that pod's node comes back, a delayed write can damage the files.",
+        Remedy: "`redisinfra events` says why the copy has failed. Make room on the volume for a second copy of the "
+            + "files, and then run `redisinfra restart` for this pod, which copies them.");
+
     public static readonly DiagnosticDescriptor ProxyDisconnected = new(
         "RI4959",
         Text: "A shard of twemproxy has closed a connection whose buffers were too large.",

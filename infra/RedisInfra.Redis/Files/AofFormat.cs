@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace RedisInfra.Redis.Files;
@@ -57,6 +58,18 @@ public static class AofFormat
 
         // The type "h" is history, which isn't loaded.
         return [.. lines.Where(words => words[5] != "h").Select(words => words[1])];
+    }
+
+    /// <summary>Adds an incremental part to an intact manifest, as a server does when it begins a rewrite.</summary>
+    /// <returns>The new manifest, and the name of the part.</returns>
+    public static (string Manifest, string Part) AddPart(string manifest)
+    {
+        var numbers = manifest.Split('\n').Select(line => line.Split(' '))
+            .Where(words => words is ["file", _, "seq", _, "type", "i", ..])
+            .Select(words => long.Parse(words[3], CultureInfo.InvariantCulture));
+        var next = numbers.DefaultIfEmpty().Max() + 1;
+        var part = $"appendonly.aof.{next}.incr.aof";
+        return ($"{manifest}file {part} seq {next} type i\n", part);
     }
 
     /// <summary>The end of the zeros at this position; null unless a whole command follows them.</summary>

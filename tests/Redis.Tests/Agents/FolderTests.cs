@@ -9,7 +9,7 @@ using RedisInfra.Redis.Resp;
 namespace Redis.Tests.Agents;
 
 /// <summary>Two pods with real agents and servers that have the same data folder.</summary>
-public sealed class FolderTests : AgentTest
+public sealed partial class FolderTests : AgentTest
 {
     private const int Sigterm = 15;
 

@@ -13,6 +13,9 @@ internal enum NodeLink
 
     /// <summary>The cluster's DNS server.</summary>
     Dns,
+
+    /// <summary>The NFS server.</summary>
+    Nfs,
 }
 
 /// <summary>

@@ -25,11 +25,11 @@ internal sealed partial class NodeCommands(IAnsiConsole console)
     {
         var links = new Argument<NodeLink[]>("from")
         {
-            Description = "The other nodes, the API server, or DNS. The default is all three.",
+            Description = "The other nodes, the API server, DNS, or NFS. The default is all four.",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var command = Operation(
-            "cut", "Drop a node's packets silently. This machine and the NFS server still reach the node.",
+            "cut", "Drop a node's packets silently. This machine still reaches the node.",
             (node, parsed, token) => node.CutAsync(parsed.GetValue(links) ?? [], token));
         command.Add(links);
         return command;

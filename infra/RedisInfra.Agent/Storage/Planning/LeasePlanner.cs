@@ -18,6 +18,12 @@ public static class LeasePlanner
     /// </summary>
     public const int ChecksUntilExpiry = 40;
 
+    /// <summary>
+    /// The mark in "HOLDER.expired.COUNT". It stays through all steps and holders until the files are out of the reach
+    /// of the pod whose lease has expired.
+    /// </summary>
+    private const string ExpiryMark = "expired";
+
     /// <summary>The pause between two renewals.</summary>
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(2);
 
@@ -52,13 +58,26 @@ public static class LeasePlanner
     /// <summary>The UID of the pod that holds a lease, or <see cref="Nobody"/>.</summary>
     public static string HolderOf(string lease) => lease.Split('.')[0];
 
+    /// <summary>Whether a pod that never released the lease may still reach the files after this step.</summary>
+    /// <param name="lease">The name of the lease before the step; null if there was none.</param>
+    /// <param name="step">The step.</param>
+    /// <param name="unchangedChecks">How many earlier checks in a row have found this name.</param>
+    public static bool FollowsExpiry(string? lease, LeaseStep step, int unchangedChecks)
+    {
+        var isMarked = lease?.Split('.') is [_, ExpiryMark, _];
+        var isReleased = lease is not null && HolderOf(lease) == Nobody;
+        var isSeized = step is LeaseStep.Create or LeaseStep.Take && unchangedChecks >= ChecksUntilExpiry;
+        return isMarked || (isSeized && !isReleased);
+    }
+
     /// <summary>The name of a lease after it was created, renewed, taken or released.</summary>
     /// <param name="lease">Its name so far; null for a new lease.</param>
     /// <param name="holder">The next holder.</param>
-    public static string NextName(string? lease, string holder)
+    /// <param name="followsExpiry">See <see cref="FollowsExpiry"/>.</param>
+    public static string NextName(string? lease, string holder, bool followsExpiry)
     {
         _ = long.TryParse(lease?.Split('.')[^1], CultureInfo.InvariantCulture, out var count);
-        return $"{holder}.{count + 1}";
+        return followsExpiry ? $"{holder}.{ExpiryMark}.{count + 1}" : $"{holder}.{count + 1}";
     }
 }
 

@@ -94,6 +94,8 @@ internal static class ServerRules
                 + $"{health.LastKill}.");
         }
 
+        if (health.SharesFiles)
+            yield return Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.FilesShared);
         if (health.RenamedCommands is { } commands)
             yield return Risk(HealthErrors.CommandsRenamed, $"The Sentinel's rename-command differs for {commands}.");
 

@@ -27,5 +27,20 @@ public sealed class LeasePlannerTests
     [InlineData("other.7", "me.8")]
     [InlineData("not a lease", "me.1")]
     public void NextName_Always_DiffersFromTheLast(string? lease, string expected) =>
-        Assert.Equal(expected, LeasePlanner.NextName(lease, "me"));
+        Assert.Equal(expected, LeasePlanner.NextName(lease, "me", followsExpiry: false));
+
+    [Theory]
+    [InlineData("other.7", LeaseStep.Take, LeasePlanner.ChecksUntilExpiry, "me.expired.8")]
+    [InlineData(null, LeaseStep.Create, LeasePlanner.ChecksUntilExpiry, "me.expired.1")]
+    [InlineData("me.expired.8", LeaseStep.Renew, 0, "me.expired.9")]
+    [InlineData("free.expired.9", LeaseStep.Take, 0, "me.expired.10")]
+    [InlineData("free.7", LeaseStep.Take, LeasePlanner.ChecksUntilExpiry, "me.8")]
+    [InlineData(null, LeaseStep.Create, 0, "me.1")]
+    public void FollowsExpiry_OnlyAfterAnExpiry_MarksAllFollowingNames(
+        string? lease, LeaseStep step, int unchangedChecks, string expected)
+    {
+        var followsExpiry = LeasePlanner.FollowsExpiry(lease, step, unchangedChecks);
+
+        Assert.Equal(expected, LeasePlanner.NextName(lease, "me", followsExpiry));
+    }
 }
