@@ -71,6 +71,14 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         return [.. found.OfType<UnusableServer>()];
     }
 
+    /// <summary>The pods of the served shards to which this proxy can't connect.</summary>
+    public Task<List<string>> FindUnreachableAsync()
+    {
+        var arePods = pod.Variable(PodLayout.RingFromFile) is "";
+        var shards = arePods ? processes.State.Served().SelectMany(pool => pool.Shards()) : [];
+        return ShardProbe.FindUnreachableAsync(pod, shards.Select(EndPointOf).OfType<DnsEndPoint>());
+    }
+
     /// <summary>Follows the masters of all shards with replicas, for as long as the agent runs.</summary>
     public async Task FollowMastersAsync()
     {
@@ -113,15 +121,21 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         return new DnsEndPoint(address.Host, address.Port);
     });
 
+    /// <summary>The address of the shard's server or master; null if its master isn't known.</summary>
+    private DnsEndPoint? EndPointOf(RingServer shard)
+    {
+        var host = HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host;
+        return host is null ? null : new(host, shard.Port);
+    }
+
     /// <summary>The shard's record of the ring that it allows; null if the shard doesn't answer.</summary>
     /// <param name="distinct">The records that have arrived so far. An equal record replaces this shard's.</param>
     private Task<string?> ReadFenceAsync(RingServer shard, ConcurrentDictionary<string, string> distinct) =>
         QueryAsync(async deadline =>
         {
-            var host = HasReplicas(shard) ? _masters.GetValueOrDefault(shard.Host) : shard.Host;
-            if (host is null)
+            if (EndPointOf(shard) is not { } endPoint)
                 return null;
-            await using var server = await ConnectAsync(new(host, shard.Port), deadline);
+            await using var server = await ConnectAsync(endPoint, deadline);
             var fence = ServerMarker.TextOf(await server.ExecuteAsync(ServerMarker.Fence.Read, deadline));
             return distinct.GetOrAdd(fence, fence);
         });

@@ -44,11 +44,13 @@ internal sealed class ProxySupervisor : Supervisor
         var history = _kills.History;
         var recentKills = history.Recent(Pod.Time.GetUtcNow()).Count;
         var unusable = await _shards.FindUnusableAsync();
+        var unreachable = await _shards.FindUnreachableAsync();
         return new HealthReport
         {
             RecentKills = recentKills,
             LastKill = history.Last,
             UnusableServers = unusable is [] ? null : unusable,
+            UnreachablePods = unreachable is [] ? null : unreachable,
         };
     }
 

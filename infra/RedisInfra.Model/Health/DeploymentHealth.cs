@@ -125,7 +125,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var ofPods = new PodRules(declaration, observation, roster).Check().ToList();
         var working = roster.Declared.ExceptBy(ofPods.SelectMany(cause => cause.Subjects), pod => pod.Name);
         var reachability = new ReachabilityRules(observation, [.. working]);
-        return [.. observation.Topologies.SelectMany(reachability.Check), .. ofPods];
+        return [.. observation.Topologies.SelectMany(reachability.Check), .. reachability.CheckProxies(), .. ofPods];
     }
 
     private static DeploymentHealth CheckPlacement(Declaration declaration, Observation observation, PodRoster roster)

@@ -57,6 +57,17 @@ public sealed class ReachabilityRulesTests
             new(endpoint) { IsWatching = true, Replicas = [new("a:1", "a", [flag])] };
     }
 
+    [Theory]
+    [InlineData(true, "RI3540 Failing Warn cache-0")]
+    [InlineData(false, "RI4934 AtRisk Warn cache-0")]
+    public void Evaluate_ProxyMissesAServer_IsFailing_UnlessThatServerHasACauseOfItsOwn(bool isReady, string finding)
+    {
+        _cache.ChangePod(0, pod => pod with { IsReady = isReady });
+        _cache.ChangePod(1, pod => pod with { Agent = TestDeployment.Reply(new() { UnreachablePods = ["cache-0"] }) });
+
+        _cache.AssertFindings(finding);
+    }
+
     private IEnumerable<Finding> Check(ObservedTopology topology) =>
         new ReachabilityRules(_cache.Seen, _cache.Seen.Pods).Check(topology);
 

@@ -2,6 +2,7 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Sentinel;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;
 
@@ -12,6 +13,8 @@ namespace RedisInfra.Model.Health.Rules;
 /// <param name="pods">The declared pods that work.</param>
 internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<ObservedPod> pods)
 {
+    private const string Repair = "Check the node's firewall and network plugin, and the NetworkPolicies.";
+
     /// <summary>The peers of a new pod may still wait for a connection to the address of its predecessor.</summary>
     private static readonly TimeSpan s_reconnectTime = TimeSpan.FromSeconds(30);
 
@@ -27,6 +30,19 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
         ObservedTopology.SentinelSet set => CheckSet(set),
         _ => [],
     };
+
+    /// <summary>One proxy is enough, because its clients get errors.</summary>
+    public IEnumerable<Finding> CheckProxies() =>
+        from proxy in pods
+        from server in proxy.Agent?.Health?.UnreachablePods ?? []
+        where _settledPods.Contains(server)
+        group $"{proxy.Name} on {proxy.Node}" by server into proxies
+        let message = ServerErrors.Unreachable.At(
+            $"node {NodeOf(proxies.Key)}",
+            $"The server runs, but requests for its keys fail, because {Amounts.List(proxies, Amounts.MaxNamed)} "
+            + "can't connect to it.",
+            remedy: Repair)
+        select new Finding(HealthLevel.Failing, message) { Subjects = [proxies.Key] };
 
     private IEnumerable<Finding> CheckCluster(string name, ObservedCluster views)
     {
@@ -87,7 +103,6 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
 
     private Finding Describe(string pod, HealthLevel level = HealthLevel.AtRisk, string? advice = null)
     {
-        const string Repair = "Check the node's firewall and network plugin, and the NetworkPolicies.";
         var message = ServerErrors.Unreachable.At(
             $"node {NodeOf(pod)}", "The server runs, but the servers on other nodes can't connect to it.",
             remedy: advice is null ? Repair : $"{Repair} {advice}.");
