@@ -23,7 +23,11 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
     private static readonly TimeSpan s_memberListInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>Two attempts fit between two steps, so that a gap of a second in a cut isn't missed.</summary>
+    private static readonly TimeSpan s_gapTimeout = TimeSpan.FromMilliseconds(400);
+
     private readonly Pod _pod = files.Pod;
+    private Task _renewal = Task.CompletedTask;
 
     // A server must not lose its clients only because its agent has restarted.
     private State _state = new() { Problem = files.State.HasJoined ? null : NoLink };
@@ -46,6 +50,8 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
     public async Task<bool> StepAsync(InfoText replication, bool awaitsRole)
     {
         var linkProblem = ObserveLink(replication);
+        if (_renewal.IsCompleted && StaleLink.IsOverdue(replication, files.Access.PingSeconds))
+            _renewal = Requests.TryAsync(() => RenewLinkAsync(replication));
         string? roleProblem = null;
         if (!awaitsRole && NeedsNodes(replication))
         {
@@ -73,6 +79,23 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
             return null;
         var answer = await peers.QueryAsync(files.Cluster.Names.HostOf(master), s_answerTimeout);
         return answer is { IsClusterUp: false } ? null : "it regards the cluster as down, and its master doesn't";
+    }
+
+    /// <summary>Runs beside the supervisor's loop, which must not wait for a master that may be dead.</summary>
+    /// <returns>What the master has answered.</returns>
+    private async Task<NodeReport?> RenewLinkAsync(InfoText replica)
+    {
+        var known = await server.ReadNodesAsync();
+        if (known.Find(known.Self?.Master) is not { } master)
+            return null;
+        var answer = await peers.QueryAsync(files.Cluster.Names.HostOf(master), s_gapTimeout);
+        if (answer is not null && StaleLink.IsWorthClosing(replica, answer))
+        {
+            _pod.Log.Write("relink", "its master answers, but the writes don't arrive on the old connection");
+            await server.SendAsync("CLIENT", "KILL", "TYPE", "master");
+        }
+
+        return answer;
     }
 
     private string? ObserveLink(InfoText replication)

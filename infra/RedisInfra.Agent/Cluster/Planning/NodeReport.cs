@@ -22,6 +22,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>The member's replication offset.</summary>
     public long Offset { get; init; }
 
+    /// <summary>How many bytes before <see cref="Offset"/> the member keeps for a replica that reconnects.</summary>
+    public long BacklogBytes { get; init; }
+
     /// <summary>
     /// The member's previous replication id (master_replid2), and the offset up to which it has that history.
     /// </summary>
@@ -61,6 +64,7 @@ public sealed record NodeReport(NodeTable? Nodes)
             HasData = info.Contents.HasData,
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
+            BacklogBytes = info.Number("repl_backlog_size"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
             IsClusterUp = ReplicaLink.IsClusterUp(info),
