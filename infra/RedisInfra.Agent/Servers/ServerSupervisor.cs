@@ -47,7 +47,8 @@ internal class ServerSupervisor : RedisSupervisor
 
     public override AgentStatus Status => new(_state.Decision.IsReady, _state.Decision.Reason)
     {
-        Damage = Damage,
+        // The agent closes a gap by itself, so nobody must be told to repair it.
+        Damage = _state.Check?.Result.Gap is null ? Damage : null,
         FailedToLoad = Files.State.FailedToLoad,
     };
 

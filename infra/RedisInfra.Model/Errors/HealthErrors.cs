@@ -268,7 +268,7 @@ public static class HealthErrors
         "RI4955",
         Text: "A former master has discarded writes that its successor never got.",
         Cause: "",
-        Remedy: "Check your application's data from that time. `redisinfra events` shows the failover.",
+        Remedy: "Check your application's data up to that time. `redisinfra events` shows the failover.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor FilesShared = new(

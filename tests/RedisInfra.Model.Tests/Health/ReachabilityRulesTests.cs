@@ -68,6 +68,23 @@ public sealed class ReachabilityRulesTests
         _cache.AssertFindings(finding);
     }
 
+    [Theory]
+    [InlineData("master", HealthLevel.AtRisk)]
+    [InlineData("s_down", HealthLevel.Failing)]
+    public void Evaluate_ReplicaIsCutOff_IsOnlyFailingIfMostSentinelsMissTheMasterToo(string flag, HealthLevel level)
+    {
+        var declared = new DeclaredSet("cache", [new("cache-0", "a:1")], [new("cache-2", "c:1")], 1);
+        var sentinel = new ObservedSentinel("c:1") { IsWatching = true, Master = "b:1", MasterFlags = [flag] };
+        var views = new ObservedSet("cache", [sentinel], [new("b:1") { IsMaster = true, RunId = "b" }]);
+        _cache.Seen = _cache.Seen with { Topologies = [new ObservedTopology.SentinelSet(declared, views)] };
+        _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(new() { MissingQuorum = "b" }) });
+
+        var finding = Assert.Single(_cache.Evaluate().Findings, finding => finding.Message.Code == "RI5111");
+
+        Assert.Equal(level, finding.Level);
+        Assert.Equal(level == HealthLevel.Failing, $"{finding}".Contains("--lost"));
+    }
+
     private IEnumerable<Finding> Check(ObservedTopology topology) =>
         new ReachabilityRules(_cache.Seen, _cache.Seen.Pods).Check(topology);
 

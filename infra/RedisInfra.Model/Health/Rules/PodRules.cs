@@ -2,6 +2,7 @@ using System.Globalization;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Health.Rules;
@@ -59,8 +60,8 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     }
 
     private Finding? CauseOf(ObservedPod pod) =>
-        NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? ServerRules.FindFailure(pod)
-        ?? FarBehind(pod) ?? NotReady(pod) ?? AgentUnreachable(pod);
+        NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? CutOffReplica(pod)
+        ?? ServerRules.FindFailure(pod) ?? FarBehind(pod) ?? NotReady(pod) ?? AgentUnreachable(pod);
 
     private Finding? NodeDown(ObservedPod pod)
     {
@@ -115,12 +116,29 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         return new Finding(HealthLevel.Failing, message) { Subjects = [pod.Name] };
     }
 
+    /// <summary>A replica can't tell whether it is cut off, or its set is down. The observation can.</summary>
+    private Finding? CutOffReplica(ObservedPod pod)
+    {
+        var set = observation.Topologies.OfType<ObservedTopology.SentinelSet>()
+            .FirstOrDefault(set => set.Declared.AllPods.Contains(pod.Name));
+        if (pod.Agent?.Health?.MissingQuorum is not { } missing || set?.Views.Master is null)
+            return null;
+        var supporters = set.Views.Watching.Count(sentinel => !sentinel.MasterFlags.Contains("s_down"));
+        if (2 * supporters <= set.Declared.Sentinels.Length)
+            return null;
+
+        var message = PlacementErrors.NoQuorum.At(
+            "", $"This replica is cut off from its master, which most Sentinels still reach. {missing}.",
+            remedy: "Check the network of this replica's node.");
+        return new Finding(HealthLevel.AtRisk, message with { Cause = "" }) { Subjects = [pod.Name] };
+    }
+
     /// <summary>The agent knows this some seconds before Kubernetes marks the pod as unready.</summary>
     private static Finding? FarBehind(ObservedPod pod) => pod.Agent?.Status is { IsFarBehind: true }
         ? Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ReplicaLags)
         : null;
 
-    private static Finding? NotReady(ObservedPod pod)
+    private Finding? NotReady(ObservedPod pod)
     {
         if (pod.IsReady)
             return null;
@@ -129,8 +147,21 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         // The agent knows why a server doesn't serve, but only Kubernetes knows why its container doesn't run.
         if (pod.Agent?.Status is { IsReady: false } status && !pod.IsTerminating)
             reason = pod.IsRunning ? status.Reason : $"{pod.State}; {status.Reason}";
+        var remedy = IsLeftOutOfEnsemble(pod)
+            ? "If that lasts for minutes, its election may be waiting on dead connections. "
+                + $"Run `redisinfra restart NAME {pod.Name}`."
+            : null;
         return Finding.About(
-            pod.Name, HealthLevel.AtRisk, HealthErrors.PodNotReady, $"The pod isn't ready: {reason.TrimEnd('.')}.");
+            pod.Name, HealthLevel.AtRisk, HealthErrors.PodNotReady, $"The pod isn't ready: {reason.TrimEnd('.')}.",
+            remedy);
+    }
+
+    /// <summary>Whether a ZooKeeper server runs without a leader, although the others have one.</summary>
+    private bool IsLeftOutOfEnsemble(ObservedPod pod)
+    {
+        var isElecting = pod is { Container: ServerContainers.Zookeeper, IsRunning: true, IsTerminating: false }
+            && pod.Agent?.Status?.Reason.Contains("not currently serving", StringComparison.Ordinal) is true;
+        return isElecting && roster.Declared.Any(other => other.Workload == pod.Workload && other.IsReady);
     }
 
     private static Finding? AgentUnreachable(ObservedPod pod) => pod.AgentFailure is { } failure
