@@ -18,6 +18,12 @@ internal static class HaProxyConfig
     /// <summary>For how long an answer counts. The next answer is due after <see cref="ProxyCheck.Hold"/>.</summary>
     private static int HeardSeconds => (int)ProxyCheck.Hold.TotalSeconds + 1;
 
+    /// <summary>The conditions for the master.</summary>
+    private static string MasterAcls => $"""
+            acl has_master var(proc.master) -m int gt 0
+            acl hears_master date,sub(proc.master_at) -m int le {HeardSeconds}
+        """;
+
     private static string HearsStale => $"date,sub(proc.stale_at) -m int le {HeardSeconds}";
 
     /// <param name="pods">The names of the members.</param>
@@ -38,15 +44,17 @@ internal static class HaProxyConfig
             frontend write{{suffix}}
                 bind "${any}:{{write}}" v4v6
             {{HoldWithoutMaster(pods, $"master{suffix}", TimeSpan.FromMilliseconds(700))}}
+            {{MasterAcls}}
+                use_backend unheard{{suffix}} if has_master !hears_master
                 default_backend master{{suffix}}
 
             frontend read{{suffix}}
                 bind "${any}:{{read}}" v4v6
                 use_backend replicas{{suffix}} if { nbsrv(links) gt 0 }
-                acl has_master var(proc.master) -m int gt 0
-                acl hears_master date,sub(proc.master_at) -m int le {{HeardSeconds}}
+            {{MasterAcls}}
                 use_backend master{{suffix}} if has_master hears_master
                 use_backend stale{{suffix}} if { var(proc.stale) -m int gt 0 } { {{HearsStale}} }
+                use_backend unheard{{suffix}} if has_master
                 default_backend master{{suffix}}
 
             # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
@@ -54,12 +62,22 @@ internal static class HaProxyConfig
             # weight 0, only use-server chooses. A second try could reach a former master after its restart.
             backend master{{suffix}}
                 retries 0
+                timeout connect 1200ms
             {{HoldWithoutMaster(pods, $"master{suffix}", TimeSpan.FromMilliseconds(1200))}}
                 option tcp-check
                 tcp-check connect addr 127.0.0.1 port srv_id,sub(proc.master),not,iif({{SentinelDefaults.LivePort}},1)
                 default-server check weight 0 inter 100ms fastinter 50ms fall 4 on-marked-down shutdown-sessions
             {{Lines(pods, (pod, id) => $"use-server {pod} if {{ var(proc.master) -m int {id} }}")}}
             {{Servers(pods, domain, port)}}
+
+            # HAProxy 3.0 neither answers nor closes a session that is still connecting when its server is marked down.
+            # So a master whose agent doesn't answer, and which may soon be replaced, has to accept at once.
+            backend unheard{{suffix}}
+                retries 0
+                timeout connect 100ms
+                default-server weight 0 on-marked-down shutdown-sessions
+            {{Lines(pods, (pod, id) => $"use-server {pod} if {{ var(proc.master) -m int {id} }}")}}
+            {{Servers(pods, domain, port, pod => $" track master{suffix}/{pod}")}}
 
             # A replica without a link gets no new readers. It keeps those that it has, unless its machine is silent.
             backend replicas{{suffix}}

@@ -75,6 +75,23 @@ public sealed class HaProxyTests
     }
 
     [Fact]
+    public async Task MastersAgentIsGone_ClientsThatConnectMeanwhile_AreClosedAtTheFailover()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+        set.Agents[0].Dispose();
+        set.Agents[1].Follow(isLinkUp: false);
+        await Task.Delay(ProxyCheck.Hold + s_fault);
+        var client = await set.ConnectAsync(set.WritePort);
+        Assert.Equal(0, await set.MemberOfAsync(client));
+
+        set.Agents[1].Lead(11);
+
+        await set.UntilAsync(async () => await set.MemberOfAsync(client) < 0);
+        await set.LeadsToAsync(set.WritePort, 1);
+    }
+
+    [Fact]
     public async Task DnsFails_InAnyWay_ClosesNoConnection()
     {
         using var set = new ProxiedSet();

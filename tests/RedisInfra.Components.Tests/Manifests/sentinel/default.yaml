@@ -522,6 +522,9 @@ files:
         tcp-request content accept if { var(proc.master) -m int 2 } { srv_is_up(master/cache-1) }
         tcp-request content accept if { var(proc.master) -m int 3 } { srv_is_up(master/cache-2) }
         tcp-request content accept if WAIT_END
+        acl has_master var(proc.master) -m int gt 0
+        acl hears_master date,sub(proc.master_at) -m int le 3
+        use_backend unheard if has_master !hears_master
         default_backend master
 
     frontend read
@@ -531,6 +534,7 @@ files:
         acl hears_master date,sub(proc.master_at) -m int le 3
         use_backend master if has_master hears_master
         use_backend stale if { var(proc.stale) -m int gt 0 } { date,sub(proc.stale_at) -m int le 3 }
+        use_backend unheard if has_master
         default_backend master
 
     # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
@@ -538,6 +542,7 @@ files:
     # weight 0, only use-server chooses. A second try could reach a former master after its restart.
     backend master
         retries 0
+        timeout connect 1200ms
         tcp-request inspect-delay 1200
         tcp-request content accept if { var(proc.master) -m int 1 } { srv_is_up(master/cache-0) }
         tcp-request content accept if { var(proc.master) -m int 2 } { srv_is_up(master/cache-1) }
@@ -552,6 +557,19 @@ files:
         server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1
         server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2
         server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3
+
+    # HAProxy 3.0 neither answers nor closes a session that is still connecting when its server is marked down.
+    # So a master whose agent doesn't answer, and which may soon be replaced, has to accept at once.
+    backend unheard
+        retries 0
+        timeout connect 100ms
+        default-server weight 0 on-marked-down shutdown-sessions
+        use-server cache-0 if { var(proc.master) -m int 1 }
+        use-server cache-1 if { var(proc.master) -m int 2 }
+        use-server cache-2 if { var(proc.master) -m int 3 }
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 track master/cache-0
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 track master/cache-1
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 track master/cache-2
 
     # A replica without a link gets no new readers. It keeps those that it has, unless its machine is silent.
     backend replicas
