@@ -5,6 +5,7 @@ await Task.WhenAll("abc".Select(async tag =>
     {
         try
         {
+            await redis.GetSubscriber().PublishAsync(RedisChannel.Literal("example"), "", CommandFlags.FireAndForget);
             Console.WriteLine($"{tag} ok {await redis.GetDatabase().StringIncrementAsync($"{{{tag}}}:example")}");
         }
         catch (Exception error) when (error is RedisException or TimeoutException)

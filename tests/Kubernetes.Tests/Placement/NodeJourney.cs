@@ -63,7 +63,7 @@ public sealed partial class NodeJourney(Journey.State state) : Journey(state)
         var clusterMasters = await Cluster.MastersAsync();
         var node = NodeOf((await Project.NodePodsAsync()).First(pod => pod.Name.StartsWith("sessions-proxy")));
         await PromoteAsync("sessions", (await Set.PodsAsync()).Where(pod => pod.Node == node.Name));
-        await using var examples = new ExampleWriters(Project);
+        await using var examples = new ExampleApplications(Project);
         await examples.StartAsync("orders", "Cluster");
         await examples.StartAsync("sessions", "One address");
         await examples.StartAsync("sessions", "Sentinels");

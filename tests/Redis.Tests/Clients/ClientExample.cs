@@ -15,4 +15,9 @@ internal static class ClientExample
         var blocks = s_blocks.Where(block => block.Section == library).ToList();
         return blocks[0].Code + blocks.Skip(1).Single(block => block.Lead.Contains(topology)).Code;
     }
+
+    /// <summary>The library's functions for workers and subscribers; "" if the page has none.</summary>
+    public static string Loops(string library) => string.Concat(
+        s_blocks.Where(block => block.Section == "Workers and subscribers" && block.Lead.Contains(library))
+            .Select(block => block.Code));
 }
