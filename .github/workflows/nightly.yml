@@ -41,7 +41,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
@@ -49,7 +49,7 @@ jobs:
       # Debian's Node.js 18 is too old for the client libraries that the tests use.
       - name: Install Node.js
         run: |
-          micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=22
+          micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=26
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
       - run: ./redisinfra test "$NAME" ${FILTER:+--filter "$FILTER"} ${MINUTES:+--minutes "$MINUTES"}
 
@@ -77,7 +77,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
       # Each release of kind runs the newest Kubernetes of its time.
       - name: Find the newest versions

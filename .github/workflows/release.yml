@@ -48,7 +48,7 @@ jobs:
       # The SDK has its own folder, because global.json would prefer a newer SDK of the runner.
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.401
+          dotnet-version: 11.0.100
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - name: Restore the locked packages
@@ -120,7 +120,7 @@ jobs:
           path: release
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
       - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with:
@@ -193,7 +193,7 @@ jobs:
           name: release
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # On most of GitHub's plans, only public repositories have attestations.
       - name: Attest the provenance
         if: github.event.repository.private == false

@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # Only conda-forge has some of the tested versions of Redis, and a skipped test is a failure here.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
@@ -35,7 +35,7 @@ jobs:
       # Debian's Node.js 18 is too old for the client libraries that the tests use.
       - name: Install Node.js
         run: |
-          micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=22
+          micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=26
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
       - run: ./redisinfra test all --no-lab
 
@@ -52,7 +52,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: ./redisinfra test unit
       - name: Build the command, and preview without a cluster
         run: ./redisinfra preview --stack dev

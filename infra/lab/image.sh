@@ -140,7 +140,7 @@ build_busybox_servers() {
 build_dotnet_runtime() {
   local dotnet runtime
   dotnet=$(readlink -f "$(command -v dotnet || echo "${DOTNET_ROOT:-$HOME/.dotnet}/dotnet")")
-  runtime=$(find "${dotnet%/*}/shared/Microsoft.NETCore.App" -maxdepth 1 -name '10.*' | sort -V | tail -1)
+  runtime=$(find "${dotnet%/*}/shared/Microsoft.NETCore.App" -maxdepth 1 -name '11.*' | sort -V | tail -1)
   copy "$dotnet" "${dotnet%/*}/host" "$runtime" "$runtime/libcoreclr.so" "$(ldconfig -p | grep -om1 '/.*/libssl.so.3$')"
   settings='"User":"1654", "Env":["PATH='${dotnet%/*}'"]'
 }

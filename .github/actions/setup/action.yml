@@ -9,7 +9,7 @@ runs:
   steps:
     - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
       with:
-        dotnet-version: 10.0.x
+        dotnet-version: 11.0.x
     - uses: pulumi/actions@8582a9e8cc630786854029b4e09281acd6794b58 # v6.6.1
     - shell: bash
       run: dotnet tool restore

@@ -11,7 +11,7 @@ internal static class Images
     public const string Valkey = "docker.io/valkey/valkey:9.1.5";
 
     /// <summary>The .NET runtime for the agent, without a shell or a package manager.</summary>
-    public const string Agent = "mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled";
+    public const string Agent = "mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled";
 
     /// <summary>HAProxy: the long-term branch 3.0.</summary>
     public const string HaProxy = "docker.io/library/haproxy:3.0.32";

@@ -44,7 +44,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
             {
                 await errors.WriteLineAsync(CommandLineErrors.InvalidInput.At(
                     $"line {number}", "The quotes in this line don't enclose whole words.",
-                    remedy: "Close each quote, and put a space after it.").ToString());
+                    remedy: "Close each quote, and put a space after it.").ToString(), cancellationToken);
             }
 
             var isDone = words is [] || (words is not null && await RunAsync(words, cancellationToken));
@@ -56,7 +56,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
             return true;
         await errors.WriteLineAsync(CommandLineErrors.InvalidInput.At(
             "input", "The input ends inside of MULTI, so none of the queued commands has run.",
-            remedy: "Send these commands again, with EXEC at the end.").ToString());
+            remedy: "Send these commands again, with EXEC at the end.").ToString(), cancellationToken);
         return false;
     }
 
@@ -70,7 +70,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
         }
 
         if (ShardScope.FindNote(beginning, session.CurrentRole) is { } note)
-            await errors.WriteLineAsync($"note: {note}");
+            await errors.WriteLineAsync($"note: {note}", cancellationToken);
         var command = RespCommand.OfBinary([], words.Select(word => (ReadOnlyMemory<byte>)word));
         var reply = await session.SendAsync(command, cancellationToken);
         while (!reply.IsError)
@@ -81,7 +81,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
             reply = await session.Current.ReadAsync(cancellationToken);
         }
 
-        await errors.WriteLineAsync($"(error) {reply.Text}");
+        await errors.WriteLineAsync($"(error) {reply.Text}", cancellationToken);
         return false;
     }
 
@@ -90,7 +90,7 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
         StreamReader input, bool isInteractive, CancellationToken cancellationToken)
     {
         if (isInteractive)
-            await errors.WriteAsync($"{session.Current.Pod}> ");
+            await errors.WriteAsync($"{session.Current.Pod}> ", cancellationToken);
 
         // A read of the standard input can't be cancelled, so Ctrl-C only ends the wait for it.
         var line = await Task.Run(input.ReadLine).WaitAsync(cancellationToken);

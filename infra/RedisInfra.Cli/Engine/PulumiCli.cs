@@ -16,8 +16,6 @@ namespace RedisInfra.Cli.Engine;
 /// <param name="Variables">The variables that the CLI gets in addition to the environment of this process.</param>
 internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary<string, string> Variables)
 {
-    private const int SigInt = 2;
-
     /// <summary>On a terminal, the keyboard's Ctrl-C reaches the CLI by itself.</summary>
     private static bool SharesTerminal => !Console.IsInputRedirected;
 
@@ -87,22 +85,10 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         if (!SharesTerminal)
             StartThrough(start, "/usr/bin/setsid");
         // An engine that outlived a killed ./redisinfra would go on unseen, and hold the lock.
-        StartThrough(start, "/usr/bin/setpriv", "--pdeathsig", "KILL");
+        if (OperatingSystem.IsLinux())
+            start.KillOnParentExit = true;
 
-        var started = new TaskCompletionSource<Process>(TaskCreationOptions.RunContinuationsAsynchronously);
-        // --pdeathsig fires when the thread that started the child ends, so a dedicated thread waits until the child
-        // has exited.
-        var ended = Task.Factory.StartNew(
-            () =>
-            {
-                var child = Process.Start(start)!;
-                started.SetResult(child);
-                child.WaitForExit();
-            },
-            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        // If the start fails, only the task "ended" completes, with the exception.
-        await await Task.WhenAny(started.Task, ended);
-        using var process = await started.Task;
+        using var process = Process.Start(start)!;
         StartedProcesses.Here.Add(process.Id);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Forward);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
@@ -114,7 +100,7 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
             await writer.WriteAsync(input);
         }
 
-        await ended;
+        await process.WaitForExitAsync();
         // A process that a signal has ended may have left its lock. Its exit code is 128 plus the signal.
         var wasKilled = process.ExitCode is > 128 and < 255;
         if (!wasKilled)
@@ -125,8 +111,8 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         {
             signal.Cancel = true;
             var arrivesByItself = SharesTerminal && signal.Signal == PosixSignal.SIGINT;
-            if (!ended.IsCompleted && !arrivesByItself)
-                _ = Kill(process.Id, SigInt);
+            if (!arrivesByItself)
+                process.Signal(PosixSignal.SIGINT);
         }
     }
 
@@ -150,15 +136,11 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     }
 
     /// <summary>Starts the CLI through a wrapper that execs it, if this system has the wrapper.</summary>
-    private static void StartThrough(ProcessStartInfo start, string program, params string[] options)
+    private static void StartThrough(ProcessStartInfo start, string program)
     {
         if (!File.Exists(program))
             return;
-        foreach (var word in options.Append(start.FileName).Reverse())
-            start.ArgumentList.Insert(0, word);
+        start.ArgumentList.Insert(0, start.FileName);
         start.FileName = program;
     }
-
-    [DllImport("libc", EntryPoint = "kill")]
-    private static extern int Kill(int process, int signal);
 }

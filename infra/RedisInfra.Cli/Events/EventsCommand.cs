@@ -62,7 +62,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
         var now = pods.Min(pod => pod.ReadAt) ?? TimeProvider.System.GetUtcNow();
         var timeline = new EventTimeline(pods, now - period, showsRoutine: parsed.GetValue(_all));
         if (parsed.GetValue(CommonOptions.Json))
-            await parsed.InvocationConfiguration.Output.WriteLineAsync(EventsView.ToJson(timeline));
+            await parsed.InvocationConfiguration.Output.WriteLineAsync(EventsView.ToJson(timeline), cancellationToken);
         else if (deployments.Count == 0)
             console.WriteLine("The stack has no Redis.");
         else

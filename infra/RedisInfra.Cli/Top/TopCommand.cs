@@ -49,13 +49,13 @@ internal sealed class TopCommand(IAnsiConsole console)
         {
             await parsed.InvocationConfiguration.Error.WriteLineAsync(
                 $"{deployed.QualifiedName}: measuring the load for {Amounts.About(reader.LoadTime)}, then scanning "
-                + $"keys for up to {Amounts.About(reader.ScanTime)}.");
+                + $"keys for up to {Amounts.About(reader.ScanTime)}.", cancellationToken);
             usages.Add(await DeploymentUsage.ReadAsync(deployed, reader, cancellationToken));
         }
 
         var view = new TopView(reader.Limit);
         if (parsed.GetValue(CommonOptions.Json))
-            await parsed.InvocationConfiguration.Output.WriteLineAsync(view.ToJson(usages));
+            await parsed.InvocationConfiguration.Output.WriteLineAsync(view.ToJson(usages), cancellationToken);
         else
             console.Write(view.Render(usages));
         return usages.Any(usage => usage.HasFailure) ? ExitCodes.Unknown : ExitCodes.Done;

@@ -12,11 +12,11 @@ internal sealed record BenchClient(string Name, string[] Command, string[] Modes
 /// <summary>Installs the benchmark's clients in the lab's folder. Debian has no current go-redis or Jedis.</summary>
 internal static class BenchClients
 {
-    private const string BullMq = "bullmq@6.9.0";
+    private const string BullMq = "bullmq@6.9.14";
     private const string Celery = "5.6.3";
 
     /// <summary>The newest, and the version that Microsoft's cache package brings.</summary>
-    private static readonly string[] s_stackExchangeVersions = ["3.4.35", "2.7.27"];
+    private static readonly string[] s_stackExchangeVersions = ["3.6.0", "2.7.27"];
 
     private static readonly string[] s_allModes = ["one", "cluster", "sentinels", "twemproxy"];
     private static readonly string s_home = Path.Combine(LabScripts.Home, "bench-clients");

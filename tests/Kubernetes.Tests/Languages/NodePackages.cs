@@ -7,7 +7,7 @@ namespace Kubernetes.Tests.Languages;
 /// <summary>Node.js and the packages of examples/typescript, installed once for all tests of a class.</summary>
 public sealed class NodePackages : IAsyncLifetime
 {
-    private static readonly Version s_version = new(22, 22, 3);
+    private static readonly Version s_version = new(26, 10, 0);
     private static readonly string s_archive =
         $"node-v{s_version}-linux-{RuntimeInformation.OSArchitecture}".ToLowerInvariant();
 

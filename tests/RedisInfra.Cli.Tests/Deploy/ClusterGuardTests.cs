@@ -23,7 +23,7 @@ public class ClusterGuardTests
     /// <summary>The calls that reach a cluster, change the machine or ask the user, in their order.</summary>
     private IEnumerable<string> Calls => _probe.Invocations.Select(call => call.Method.Name switch
     {
-        nameof(IClusterProbe.ReachAsync) => $"reach {((KubeTarget)call.Arguments[0]).Context ?? "current"}",
+        nameof(IClusterProbe.ReachAsync) => $"reach {((KubeTarget)call.Arguments[0]!).Context ?? "current"}",
         nameof(IClusterProbe.StartLabAsync) => "start lab",
         nameof(IClusterProbe.UseLab) => "use lab",
         nameof(IClusterProbe.AskAsync) => "ask",

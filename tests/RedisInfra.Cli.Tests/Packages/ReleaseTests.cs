@@ -19,10 +19,10 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         Assert.Equal(
             [
                 "README.md", "RedisInfra.Components.nuspec", "content/pulumi-plugin.json", "icon.png",
-                "lib/net10.0/RedisInfra.Components.dll", "lib/net10.0/RedisInfra.Components.xml",
-                "lib/net10.0/RedisInfra.Contract.dll", "lib/net10.0/RedisInfra.Model.dll",
-                "lib/net10.0/RedisInfra.Redis.dll",
-                "ref/net10.0/RedisInfra.Components.dll", "ref/net10.0/RedisInfra.Components.xml",
+                "lib/net11.0/RedisInfra.Components.dll", "lib/net11.0/RedisInfra.Components.xml",
+                "lib/net11.0/RedisInfra.Contract.dll", "lib/net11.0/RedisInfra.Model.dll",
+                "lib/net11.0/RedisInfra.Redis.dll",
+                "ref/net11.0/RedisInfra.Components.dll", "ref/net11.0/RedisInfra.Components.xml",
             ],
             package.Entries.Select(entry => entry.FullName)
                 // Every package has these.

@@ -102,7 +102,7 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
     }
 
     private static string AssemblyIn(string project) =>
-        Path.Combine(project, "bin", "Release", "net10.0", $"{Path.GetFileName(project)}.dll");
+        Path.Combine(project, "bin", "Release", "net11.0", $"{Path.GetFileName(project)}.dll");
 
     [GeneratedRegex(@"[\\()&|=!~]")]
     private static partial Regex Special();

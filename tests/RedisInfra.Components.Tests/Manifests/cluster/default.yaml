@@ -346,7 +346,7 @@ spec:
   certificates: []
   claims: [{argument: Server.Storage.StorageClass}]
   clusterDomain: cluster.local
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 2, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -555,7 +555,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
@@ -714,7 +714,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
@@ -873,7 +873,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}

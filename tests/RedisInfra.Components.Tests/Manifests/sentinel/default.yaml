@@ -653,7 +653,7 @@ spec:
   claims: [{argument: Server.Storage.StorageClass}]
   clusterDomain: cluster.local
   images:
-  - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}
+  - {name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}
   - {name: 'docker.io/library/redis:8.8.3', argument: Image}
   - {name: 'docker.io/library/haproxy:3.0.32', argument: Proxy.Image}
   immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
@@ -883,7 +883,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
@@ -1010,7 +1010,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: MASTER_NAME, value: cache}
         - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, initialDelaySeconds: 300, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}

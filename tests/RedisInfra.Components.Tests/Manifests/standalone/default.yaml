@@ -214,7 +214,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
   claims: [{argument: Server.Storage.StorageClass}]
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
   isNamespaceDeclared: false
   nodePorts: []
@@ -381,7 +381,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, initialDelaySeconds: 300, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}

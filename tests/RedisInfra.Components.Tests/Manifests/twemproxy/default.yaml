@@ -140,7 +140,7 @@ spec:
         - {name: STATS_PORT, value: "22222"}
         - {name: MBUF_BYTES, value: "16384"}
         - {name: POD_IPS, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIPs}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, initialDelaySeconds: 300, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
@@ -448,7 +448,7 @@ spec:
   claims: [{argument: 'Pools["main"].Server.Storage.StorageClass'}]
   clusterDomain: cluster.local
   images:
-  - {name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}
+  - {name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}
   - {name: 'docker.io/library/redis:8.8.3', argument: Image}
   - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
   immutable: {Name: cache, Namespace: default, Storage of main: claims}
@@ -656,7 +656,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, initialDelaySeconds: 300, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}

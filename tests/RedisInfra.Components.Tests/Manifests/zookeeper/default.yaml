@@ -179,7 +179,7 @@ spec:
   certificates: []
   claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
   clusterDomain: cluster.local
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.6', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.6', argument: Image}]
   immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -335,7 +335,7 @@ spec:
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
         - {name: POD_UID, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.uid}}}
-        image: mcr.microsoft.com/dotnet/runtime:10.0.15-noble-chiseled
+        image: mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, initialDelaySeconds: 300, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
