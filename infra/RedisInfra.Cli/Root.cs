@@ -33,7 +33,7 @@ internal static class Root
         root.Add(new EventsCommand(console).Create());
         root.Add(new ConnectCommand(console).Create());
         root.Add(new InspectCommand(console).Create());
-        root.Add(new TakeoverCommands(console).Create());
+        root.Add(new RollbackCommand(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(new RestoreCommand(console).Create());
         root.Add(RepairCommands.Create(console));

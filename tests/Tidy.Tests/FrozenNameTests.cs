@@ -18,7 +18,7 @@ public partial class FrozenNameTests
     ];
 
     /// <summary>Besides the one reader, these files read the Pulumi state or the formats of other programs.</summary>
-    private static readonly string[] s_jsonReaders = ["Document", "SpecJson", "KubeModels", "HelmSecrets"];
+    private static readonly string[] s_jsonReaders = ["Document", "SpecJson", "KubeModels"];
 
     private static IEnumerable<SourceFile> Product => SourceTree.CSharp.In("components", "infra")
         .Except(SourceTree.CSharp.In("infra/stand-ins", "infra/RedisInfra.Cli", "infra/RedisInfra.Cli.Common"));

@@ -10,11 +10,8 @@ namespace RedisInfra.Components;
 /// <summary>The keys of other people's Secrets that agents mount, so that a new password needs no update.</summary>
 internal sealed class PasswordMounts(RedisComponentArgs args, CredentialsContent content)
 {
-    /// <summary>
-    /// twemproxy only knows one password. And the Secret of a takeover usually goes with the old installation, which
-    /// would then restart all pods.
-    /// </summary>
-    private bool IsMounted => args is IRedisServer and not RedisTopologyArgs { Takeover: not null };
+    /// <summary>twemproxy only knows one password.</summary>
+    private bool IsMounted => args is IRedisServer;
 
     /// <summary>The content of <see cref="PasswordSources.File"/>.</summary>
     public Output<string> Sources => Output.All([.. SourcesAt(sentinels: false), .. SourcesAt(sentinels: true)])

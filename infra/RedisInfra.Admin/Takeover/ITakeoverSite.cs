@@ -47,9 +47,8 @@ public interface ITakeoverSite
     Task RouteAsync(TakeoverRecord record, ClientRoute route, CancellationToken cancellationToken);
 
     /// <summary>Checks that an old workload may be stopped, and changes nothing.</summary>
-    /// <returns>The workload with its Helm release.</returns>
     /// <exception cref="DiagnosticException">Kubernetes would refuse to stop the workload.</exception>
-    Task<OldWorkload> CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken);
+    Task CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken);
 
     /// <summary>Keeps an old workload from starting pods, and stops no container. It can be repeated.</summary>
     /// <exception cref="IOException">The workload can't be changed.</exception>
@@ -66,6 +65,7 @@ public interface ITakeoverSite
     /// <returns>False if rollouts stay suspended, because a pending rollout would lose the data of the pods.</returns>
     Task<bool> ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken);
 
-    /// <summary>The old workloads and the PVCs of old masters that no longer exist, each with its kind.</summary>
-    Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken);
+    /// <summary>Finds out which of these objects exist in the source's namespace, and aren't being deleted.</summary>
+    Task<IReadOnlyList<(string Kind, string Name)>> FindExistingAsync(
+        IEnumerable<(string Kind, string Name)> objects, CancellationToken cancellationToken);
 }

@@ -29,7 +29,8 @@ internal sealed class SourceShutdown(
         {
             try
             {
-                workloads.Add(await site.CheckStopAsync(workload, cancellationToken));
+                await site.CheckStopAsync(workload, cancellationToken);
+                workloads.Add(workload);
             }
             catch (DiagnosticException refusal)
             {
@@ -60,7 +61,7 @@ internal sealed class SourceShutdown(
             {
                 await WarnAsync(
                     workload, $"{OldServer.Names(unsavedMasters)} couldn't save its keys",
-                    remedy: "Its servers stay fenced. Finish the takeover soon.");
+                    remedy: "Its servers stay fenced. Remove the old installation soon.");
                 workload = workload with { KeepsRunning = true };
             }
 
@@ -81,8 +82,10 @@ internal sealed class SourceShutdown(
     {
         var pods = new OldPods(record, await site.SourcePodsAsync(cancellationToken));
         var drifts = await site.FindDriftAsync(record, cancellationToken);
+        var remaining = await site.FindExistingAsync(record.OldObjects, cancellationToken);
         var state = new SourceState
         {
+            Remaining = [.. remaining.Select(item => $"{item.Kind} {item.Name}")],
             NotStopped = [.. pods.NotStopped.Select(pod => pod.Name)],
             HasRemovedPods = pods.Removed.Any(),
             Services = [.. drifts.Select(pods.IncludeRemovedPods)],

@@ -60,7 +60,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 return (record with { Stage = TakeoverStage.Switched }, message);
             case { Stage: TakeoverStage.RestartingSource }:
                 return (await ReturnToTargetAsync(record, cancellationToken), null);
-            case { Stage: TakeoverStage.Switched or TakeoverStage.Finishing }:
+            case { Stage: TakeoverStage.Switched }:
                 await Shutdown.RepairAsync(record, cancellationToken);
                 break;
         }
@@ -168,7 +168,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 remedy: "Make sure that this server is stopped."));
         }
 
-        return $"Clients now use this deployment. {new TakeoverProgress(request, record, new()).StepAfterSwitch}";
+        return "Clients now use this deployment. `redisinfra status` names the next step.";
     }
 
     /// <inheritdoc cref="TakeoverRun.ForgetAsync"/>

@@ -30,8 +30,6 @@ public sealed class TakeoverRollback(
             case null or { Stage: TakeoverStage.Copying }:
                 throw Refusal(
                     ["the clients haven't been switched"], "To give up, remove `takeover` and `serviceAliases`.");
-            case { Stage: TakeoverStage.Finishing or TakeoverStage.Finished }:
-                throw Refusal(["the old installation was removed"]);
             case { IsFromMarker: true }:
                 throw new DiagnosticException(TakeoverRecord.Lost(request.Target.Name));
             case { IsSourceValidAgain: true }:
@@ -39,7 +37,9 @@ public sealed class TakeoverRollback(
         }
 
         var pods = new OldPods(record, await site.SourcePodsAsync(cancellationToken));
-        var obstacles = pods.RollbackObstacles(await site.FindMissingAsync(record, cancellationToken)).ToList();
+        var existing = await site.FindExistingAsync(record.NeededForRollback, cancellationToken);
+        var missing = record.NeededForRollback.Except(existing).Select(item => $"{item.Kind} {item.Name}");
+        var obstacles = pods.RollbackObstacles(missing).ToList();
         return obstacles.Count == 0 ? record : throw Refusal(obstacles);
     }
 

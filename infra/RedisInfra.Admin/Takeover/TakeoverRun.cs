@@ -55,17 +55,11 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         return observation.Plan;
     }
 
-    /// <summary>Reads the record without observing the source; null if there is none.</summary>
-    /// <exception cref="DiagnosticException">The deployment has already taken over another source.</exception>
-    public Task<TakeoverRecord?> ReadRecordAsync(CancellationToken cancellationToken) =>
-        _recovery.ReadAsync(cancellationToken);
-
     /// <summary>Reads how far the takeover has come, and changes nothing.</summary>
     public async Task<TakeoverProgress> ReadProgressAsync(CancellationToken cancellationToken)
     {
         var record = await _recovery.ReadAsync(cancellationToken);
-        var mayHaveOldServers =
-            record?.Stage is TakeoverStage.Switched or TakeoverStage.Finishing or TakeoverStage.RestartingSource;
+        var mayHaveOldServers = record?.Stage is TakeoverStage.Switched or TakeoverStage.RestartingSource;
         if (record is null || !mayHaveOldServers)
             return new(request, record, new());
         return new(request, record, await _recovery.Shutdown.ObserveAsync(record, cancellationToken));

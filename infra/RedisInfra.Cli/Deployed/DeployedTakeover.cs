@@ -1,8 +1,6 @@
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;
-using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Takeover;
 
@@ -15,8 +13,6 @@ internal sealed class DeployedTakeover(TakeoverInputs inputs, PodLocation locati
     private const string ResourceType = "redisinfra:index:DataImportCheck";
 
     public TakeoverRequest Request => inputs.Request;
-
-    public AliasRoutes Routes => inputs.Routes;
 
     public PodLocation Location => location;
 
@@ -40,10 +36,6 @@ internal sealed class DeployedTakeover(TakeoverInputs inputs, PodLocation locati
     {
         await using var client = await location.ConnectAsync(cancellationToken);
         var run = new TakeoverRun(SiteIn(client), Request, TimeProvider.System);
-        var progress = await run.ReadProgressAsync(cancellationToken);
-        if (progress.Record is not { Stage: TakeoverStage.Switched } record)
-            return progress;
-        var releases = await client.ReadReleasesAsync(Request.Namespace, record.Workloads, cancellationToken);
-        return progress with { Releases = releases };
+        return await run.ReadProgressAsync(cancellationToken);
     }
 }

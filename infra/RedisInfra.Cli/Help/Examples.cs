@@ -49,7 +49,6 @@ internal static class Examples
         new("Repair the files of servers that can't start", "redisinfra repair data --stack prod"),
         new("Write a project that takes over a running Redis",
             "redisinfra inspect --service redis-master --namespace shop --out orders"),
-        new("End a takeover whose new servers have proven themselves", "redisinfra takeover finish orders"),
         new("Go back to the old servers", "redisinfra takeover rollback orders"),
         new("Check a cluster through one of its members", "redisinfra cluster check --nodes 10.0.0.1:6379"),
         new("Form a cluster of three new servers",

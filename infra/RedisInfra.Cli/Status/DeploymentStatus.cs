@@ -152,7 +152,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     private static async Task<DeploymentHealth> AddTakeoverAsync(
         DeployedComponent deployment, DeploymentHealth health, CancellationToken cancellationToken)
     {
-        var takeover = await CheckTakeoverAsync(deployment, cancellationToken);
+        var isHealthy = health.Level is HealthLevel.Ok or HealthLevel.AtRisk;
+        var takeover = await CheckTakeoverAsync(deployment, isHealthy, cancellationToken);
         var isRolledBack = takeover.Any(finding => finding.Message.Is(TakeoverErrors.RolledBack));
         var findings = isRolledBack ? takeover : takeover.Concat(health.Findings);
         return health with { Findings = DeploymentHealth.Combine(findings).Findings };
@@ -170,13 +171,13 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     }
 
     private static async Task<IReadOnlyList<Finding>> CheckTakeoverAsync(
-        DeployedComponent deployment, CancellationToken cancellationToken)
+        DeployedComponent deployment, bool isHealthy, CancellationToken cancellationToken)
     {
         if (deployment.FindTakeover() is not { } takeover)
             return [];
         try
         {
-            return (await takeover.ReadProgressAsync(cancellationToken)).Findings();
+            return (await takeover.ReadProgressAsync(cancellationToken)).Findings(isHealthy);
         }
         catch (DiagnosticException failure) when (failure.Has(SharedErrors.RecordUnusable))
         {

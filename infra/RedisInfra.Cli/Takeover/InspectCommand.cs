@@ -20,6 +20,14 @@ namespace RedisInfra.Cli.Takeover;
 /// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It only reads the source.</summary>
 internal sealed class InspectCommand(IAnsiConsole console)
 {
+    private static readonly string[] s_steps =
+    [
+        "Run `redisinfra up`. It rehearses, and changes nothing for clients.",
+        "Stop any pipeline, GitOps sync or operator that applies the old installation.",
+        "Remove the setting rehearse, and run `redisinfra up`. It switches the clients.",
+        "Run `redisinfra status`. It names the old objects, and the page that says how to remove them.",
+    ];
+
     private readonly Option<string?> _service = StringOption("A Service of the servers or Sentinels.", "--service");
     private readonly AddressList _nodes = new("--nodes", "Addresses of servers or Sentinels.");
     private readonly Option<string?> _file = StringOption("A nutcracker.yml with the servers.", "--nutcracker-file");
@@ -30,7 +38,6 @@ internal sealed class InspectCommand(IAnsiConsole console)
         StringOption("The namespace of their pods, if any.", "--namespace", "-n");
     private readonly Option<string?> _context = StringOption("The context of the kubeconfig.", "--context");
     private readonly Option<string?> _name = StringOption("The name of the new deployment. Default: store.", "--name");
-    private readonly Option<bool> _csharp = new("--csharp") { Description = "Print C# instead of a stack file." };
     private readonly Option<string?> _out = StringOption("Write a new project into this folder.", "--out");
     private readonly Option<string?> _stack = StringOption("The stack of that project. Default: dev.", "--stack", "-s");
     private readonly AccessOptions _access = new();
@@ -39,7 +46,7 @@ internal sealed class InspectCommand(IAnsiConsole console)
     {
         var command = new Command("inspect", "Read an existing Redis, and print the deployment that takes it over.")
         {
-            _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _csharp, _out, _stack,
+            _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _out, _stack,
         };
         _access.AddTo(command);
         command.SetAction((parsed, cancellationToken) => CommandRun.RunAsync(
@@ -71,41 +78,31 @@ internal sealed class InspectCommand(IAnsiConsole console)
                 cause: "Clients could reach the wrong installation.", remedy: "Choose another name with --name."));
         }
 
-        var origin = client is null
-            ? SourceOrigin.None
-            : await SourceOrigin.ReadAsync(client, access.Directory, proposal.Source, cancellationToken);
-        Write(parsed, name, proposal with { Context = location.Context }, origin, project);
+        Write(parsed.InvocationConfiguration.Output, name, proposal with { Context = location.Context }, project);
         return ExitCodes.Done;
     }
 
     /// <summary>Without a project, the steps are comments, so that the output can be redirected into a file.</summary>
-    private void Write(ParseResult parsed, string name, Proposal proposal, SourceOrigin origin, NewProject? project)
+    private static void Write(TextWriter output, string name, Proposal proposal, NewProject? project)
     {
-        var output = parsed.InvocationConfiguration.Output;
-        if (parsed.GetValue(_csharp))
-        {
-            WriteInstructions("// ", []);
-            output.Write(proposal.CSharp(name));
-            return;
-        }
-
         var setPasswords = proposal.MissingPasswords.Select(key =>
-            $"Run `redisinfra config set --secret --path {StackEntry.PathOf(name, key)}`, and enter the old password.");
+            $"Run `redisinfra config set --secret --path redis-infra:redis.{name}.{key}`, and enter the old password.");
         if (project is null)
         {
-            WriteInstructions("# ", setPasswords);
+            WriteSteps("# ", setPasswords);
             output.Write(proposal.StackFile(name));
             return;
         }
 
         project.Write(name, proposal.StackFile(name));
         output.WriteLine($"Wrote {project.ProjectFile} and {project.StackFile}.");
-        WriteInstructions("", [$"Go to {project.Folder}, and read the comments in the stack file.", .. setPasswords]);
+        WriteSteps("", [$"Go to {project.Folder}, and read the comments in the stack file.", .. setPasswords]);
 
-        void WriteInstructions(string prefix, IEnumerable<string> preparations)
+        void WriteSteps(string prefix, IEnumerable<string> preparations)
         {
-            foreach (var line in origin.Instructions(name, preparations))
-                output.WriteLine(prefix + line);
+            output.WriteLine(prefix + Docs.Link("The steps (docs/how-to/take-over.md):"));
+            foreach (var (index, step) in preparations.Concat(s_steps).Index())
+                output.WriteLine($"{prefix}{index + 1}. {step}");
         }
     }
 
@@ -156,8 +153,6 @@ internal sealed class InspectCommand(IAnsiConsole console)
             return null;
         }
 
-        if (parsed.GetValue(_csharp))
-            findings.Invalid("--out", "It writes a stack file, but --csharp is set.", "Remove one of the options.");
         var project = new NewProject(folder, parsed.GetValue(_stack) ?? "dev");
         project.Check(findings);
         return project;

@@ -61,15 +61,7 @@ internal sealed class PoolProposal
 
     private RingPool Pool => _file.Pool;
 
-    /// <summary>A word of nutcracker, such as fnv1a_64, and the member of the enum with the same meaning.</summary>
-    private static Setting Choice(string name, string type, string word)
-    {
-        var member = string.Concat(word.Split('_').Select(part => char.ToUpperInvariant(part[0]) + part[1..]));
-        return new(name, word, $"{type}.{member}");
-    }
-
-    private static Setting Duration(string name, int milliseconds) =>
-        new(name, $"{milliseconds}ms", $"TimeSpan.FromMilliseconds({milliseconds})");
+    private static Setting Duration(string key, int milliseconds) => new(key, $"{milliseconds}ms");
 
     private void AddPort()
     {
@@ -79,7 +71,7 @@ internal sealed class PoolProposal
             return;
         }
 
-        _settings.Add(Setting.Create("Port", port));
+        _settings.Add(Setting.Create("port", port));
         var host = Pool.Listen[..Pool.Listen.LastIndexOf(':')];
         if (host is not ("0.0.0.0" or "::"))
             Comment("listen", "only keeps its port: clients connect to the Service");
@@ -87,11 +79,11 @@ internal sealed class PoolProposal
 
     private void AddHashing()
     {
-        _settings.Add(Choice("Hash", "TwemproxyHash", RingNames.NameOf(Pool.Hash)));
-        _settings.Add(Choice("Distribution", "TwemproxyDistribution", RingNames.NameOf(Pool.Distribution)));
+        _settings.Add(new("hash", RingNames.NameOf(Pool.Hash)));
+        _settings.Add(new("distribution", RingNames.NameOf(Pool.Distribution)));
 
         var isPrintable = Pool.HashTag.Length == 2 && Pool.HashTag.All(character => character is > ' ' and <= '~');
-        _settings.Add(isPrintable ? Setting.Create("HashTag", Pool.HashTag) : new("HashTag", "\"\"", "null"));
+        _settings.Add(Setting.Create("hashTag", isPrintable ? Pool.HashTag : ""));
         if (!isPrintable)
             LeaveOut("hash_tag", "it needs two printable ASCII characters. Keys that share a tag may be separated");
     }
@@ -114,9 +106,8 @@ internal sealed class PoolProposal
             _comments.Add($"servers: the weights are scaled down, because a weight is at most {MaxWeight}.");
         }
 
-        var inYaml = string.Join(", ", weights.Select((weight, shard) => $"\"{shard}\": {weight}"));
-        var inCode = string.Join(", ", weights.Select((weight, shard) => $"[{shard}] = {weight}"));
-        _settings.Add(new("Weights", $"{{ {inYaml} }}", $"new Dictionary<int, int> {{ {inCode} }}"));
+        var byShard = string.Join(", ", weights.Select((weight, shard) => $"\"{shard}\": {weight}"));
+        _settings.Add(new("weights", $"{{ {byShard} }}"));
     }
 
     private void AddTimeout()
@@ -124,11 +115,11 @@ internal sealed class PoolProposal
         // nutcracker treats 0 like a missing timeout.
         if (Pool.TimeoutMs is int timeout and > 0)
         {
-            _settings.Add(Duration("Timeout", Limit("timeout", timeout, 1, MaxTimeoutMs)));
+            _settings.Add(Duration("timeout", Limit("timeout", timeout, 1, MaxTimeoutMs)));
             return;
         }
 
-        _settings.Add(new("Timeout", "none", "null"));
+        _settings.Add(new("timeout", "none"));
         _comments.Add("timeout: the old proxies have none. Set one, or requests wait forever for a lost shard.");
     }
 
@@ -145,16 +136,16 @@ internal sealed class PoolProposal
         var failures = _file.Number("server_failure_limit") ?? DefaultFailureLimit;
         var retryMs = _file.Number("server_retry_timeout") ?? DefaultRetryTimeoutMs;
         _settings.Add(
-            Setting.Create("EjectAfterFailures", Limit("server_failure_limit", failures, 1, MaxFailureLimit)));
+            Setting.Create("ejectAfterFailures", Limit("server_failure_limit", failures, 1, MaxFailureLimit)));
         _settings.Add(
-            Duration("EjectFor", Limit("server_retry_timeout", retryMs, MinRetryTimeoutMs, MaxRetryTimeoutMs)));
+            Duration("ejectFor", Limit("server_retry_timeout", retryMs, MinRetryTimeoutMs, MaxRetryTimeoutMs)));
         Comment("auto_eject_hosts", "is kept, but only suits a cache: writes during an ejection aren't found later");
     }
 
     private void AddConnections()
     {
         if (_file.Values.ContainsKey("preconnect"))
-            _settings.Add(Setting.Create("Preconnect", _file.IsOn("preconnect")));
+            _settings.Add(Setting.Create("preconnect", _file.IsOn("preconnect")));
         _comments.Add("tcpkeepalive is always on, so that the proxies notice clients that have disappeared.");
         if (Pool.HasPassword)
             _comments.Add("redis_auth isn't printed. The deployment's password must be the same.");

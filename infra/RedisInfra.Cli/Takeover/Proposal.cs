@@ -1,5 +1,4 @@
 using System.Numerics;
-using RedisInfra.Components;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
@@ -56,8 +55,6 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private BackupTopology Topology =>
         Source.Topology == BackupTopology.Standalone && Replicas > 0 ? BackupTopology.Sentinel : Source.Topology;
 
-    private string Component => Topology == BackupTopology.Twemproxy ? "TwemproxyPool" : $"Redis{Topology}";
-
     private string Summary => $"{Source.Summary}: {Amounts.Count(Source.Keys, "key")}, {Amounts.Bytes(Source.Bytes)}";
 
     public string StackFile(string name) => string.Concat(Comments().Select(line => $"# {line}\n"))
@@ -65,10 +62,6 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         + (Context is null ? "" : $"  kubernetes:context: {Setting.Literal(Context)}\n")
         + $"  redis-infra:redis:\n    {name}:\n      topology: {$"{Topology}".ToLowerInvariant()}\n"
         + string.Concat(Settings().SelectMany(setting => setting.Yaml()).Select(line => $"      {line}\n"));
-
-    public string CSharp(string name) => string.Concat(Comments().Select(line => $"// {line}\n"))
-        + $"var redis = new {Component}(\"{name}\", new {Component}Args\n{{\n"
-        + string.Concat(Settings().SelectMany(setting => setting.Code()).Select(line => $"    {line}\n")) + "});\n";
 
     private IEnumerable<string> Comments()
     {
@@ -99,46 +92,47 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private IEnumerable<Setting> Settings()
     {
         if (Request.Namespace != "")
-            yield return Setting.Create("Namespace", Request.Namespace);
+            yield return Setting.Create("namespace", Request.Namespace);
         if (Source.Masters[0].Info.Text("valkey_version") != "")
-            yield return new("Engine", "valkey", "RedisEngine.Valkey");
+            yield return new("engine", "valkey");
         if (Source.MasterName is { } master && Source.Ring is null)
-            yield return Setting.Create("MasterName", master);
+            yield return Setting.Create("masterName", master);
         foreach (var setting in Pool is null ? Servers() : [Pools(Pool)])
             yield return setting;
         foreach (var setting in Passwords())
             yield return setting;
         if (Services.Count > 0)
-            yield return Setting.Create("ServiceAliases", Services);
+            yield return Setting.Create("serviceAliases", Services);
         Setting?[] source =
         [
-            Request.Service is { } service ? Setting.Create("Service", service) : null,
-            Request.Nodes.Count > 0 ? Setting.Create("Nodes", Request.Nodes) : null,
-            Request.NutcrackerFile is { } file ? Setting.Create("NutcrackerFile", file) : null,
-            Request.Pool is { } pool ? Setting.Create("Pool", pool) : null,
-            Request.MasterName is { } name ? Setting.Create("MasterName", name) : null,
-            Request.User is { } user ? Setting.Create("User", user) : null,
-            Request.Tls ? Setting.Create("Tls", true) : null,
-            Request.TlsSecret is { } secret ? Setting.Create("TlsSecretName", secret) : null,
-            Setting.Create("Rehearse", true),
+            Request.Service is { } service ? Setting.Create("service", service) : null,
+            Request.Nodes.Count > 0 ? Setting.Create("nodes", Request.Nodes) : null,
+            Request.NutcrackerFile is { } file ? Setting.Create("nutcrackerFile", file) : null,
+            Request.Pool is { } pool ? Setting.Create("pool", pool) : null,
+            Request.MasterName is { } name ? Setting.Create("masterName", name) : null,
+            Request.User is { } user ? Setting.Create("user", user) : null,
+            Request.Tls ? Setting.Create("tls", true) : null,
+            Request.TlsSecret is { } secret ? Setting.Create("tlsSecretName", secret) : null,
+            Setting.Create("rehearse", true),
         ];
-        yield return new("Takeover", "", "new()") { Inner = [.. source.OfType<Setting>()] };
+        yield return new("takeover") { Inner = [.. source.OfType<Setting>()] };
     }
 
-    private Setting Pools(PoolProposal pool) => new("Pools", "", "")
+    private Setting Pools(PoolProposal pool) => new("pools")
     {
-        Inner = [new(PoolProposal.Name, "", "new()") { Inner = [.. pool.Settings, .. Servers()] }],
+        Inner = [new(PoolProposal.Name) { Inner = [.. pool.Settings, .. Servers()] }],
     };
 
     private IEnumerable<Setting> Servers()
     {
         if (Topology is BackupTopology.Cluster or BackupTopology.Twemproxy)
-            yield return Setting.Create("Shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
+            yield return Setting.Create("shards", Math.Max(Source.Masters.Count, Source.Ring is null ? 3 : 1));
         if (Topology == BackupTopology.Sentinel)
-            yield return Setting.Create("Replicas", Math.Max(Replicas, 1));
+            yield return Setting.Create("replicas", Math.Max(Replicas, 1));
         else if (Topology != BackupTopology.Standalone)
-            yield return Setting.Create("ReplicasPerShard", Replicas);
-        yield return Setting.OfServer(SizeAndPolicy());
+            yield return Setting.Create("replicasPerShard", Replicas);
+        foreach (var setting in SizeAndPolicy())
+            yield return setting;
     }
 
     private IEnumerable<Setting> SizeAndPolicy()
@@ -150,17 +144,10 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
         var files = MemoryBudget.Files(MemoryBudget.Create(memory * Mebibyte).Data, persists: true);
         var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)(files >> 30) + 1));
-        yield return new("Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = \"{memory}Mi\" }}");
-        yield return new(
-            "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
-            $"new RedisStorage.Claims {{ Size = \"{disk}Gi\" }}");
-        var policy = Source.Masters[0].Info.Text("maxmemory_policy");
-        if (policy is "noeviction" or "")
-            yield break;
-        var member = Enum.TryParse(policy.Replace("-", ""), ignoreCase: true, out RedisMaxMemoryPolicy known)
-            ? $"{known}"
-            : policy;
-        yield return new("MaxMemoryPolicy", Setting.Literal(policy), $"{nameof(RedisMaxMemoryPolicy)}.{member}");
+        yield return new("resources", $"{{ memory: {memory}Mi }}");
+        yield return new("storage", $"{{ claims: {{ size: {disk}Gi }} }}");
+        if (Source.Masters[0].Info.Text("maxmemory_policy") is not ("noeviction" or "") and var policy)
+            yield return Setting.Create("maxMemoryPolicy", policy);
     }
 
     private IEnumerable<Setting> Passwords()
@@ -168,20 +155,19 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return Password();
         var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
         if (hasOpenSentinels)
-            yield return Setting.Create("SentinelPassword", "");
+            yield return Setting.Create("sentinelPassword", "");
         // With --user, the known password is that user's, and says nothing about the length of the clients' password.
         var isShort = PasswordLength < StrongPassword && Request.User is null;
         if (PasswordLength == 0 || isShort || hasOpenSentinels)
-            yield return Setting.Create("AllowWeakPasswords", true);
+            yield return Setting.Create("allowWeakPasswords", true);
     }
 
     private Setting Password()
     {
-        const string FromConfig = "new Config().RequireSecret(\"redisPassword\")";
         if (PasswordLength == 0)
-            return Setting.Create("Password", "");
+            return Setting.Create("password", "");
         if (Secret is not { } secret)
-            return new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
-        return new("Password", $"{{ name: {secret.Name}, key: {secret.Key} }}", FromConfig) { Key = "passwordSecret" };
+            return new("# password", "the old one, as a secret");
+        return new("passwordSecret", $"{{ name: {secret.Name}, key: {secret.Key} }}");
     }
 }

@@ -3,6 +3,7 @@ using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
+using RedisInfra.Cli.Status;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
@@ -11,8 +12,9 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Takeover;
 
 /// <summary><c>redisinfra takeover rollback NAME</c>: docs/runbooks/takeover.md#back-to-the-old-servers.</summary>
-internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands parent)
+internal sealed class RollbackCommand(IAnsiConsole console)
 {
+    private readonly Argument<string> _name = new("name") { Description = "The deployment that has `takeover`." };
     private readonly Option<bool> _acceptDataLoss = new("--accept-data-loss")
     {
         Description = "Accept that the old servers lack all that clients have written since the switch.",
@@ -24,10 +26,10 @@ internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands par
     {
         var command = new Command("rollback", "Start the old servers again, and give them their clients back.")
         {
-            parent.Name, _acceptDataLoss, CommonOptions.Yes,
+            _name, _acceptDataLoss, CommonOptions.Yes,
         };
         command.SetAction(RunAsync);
-        return command;
+        return new("takeover", "Go back to the old servers after a takeover.") { CommonOptions.Stack, command };
     }
 
     private static IEnumerable<string> DescribePlan(string name, TakeoverRecord record)
@@ -43,7 +45,14 @@ internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands par
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var (deployment, takeover) = await parent.FindAsync(parsed, cancellationToken);
+        var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
+        var deployment = records.Find(parsed.GetRequiredValue(_name));
+        var takeover = deployment.FindTakeover()
+            ?? throw new DiagnosticException(CommandLineErrors.UnknownName.At(
+                deployment.QualifiedName,
+                "The deployment has no takeover in the stack's state.",
+                remedy: "Name the deployment that has `takeover`, after `redisinfra up` has switched its clients."));
+        await Target.ShowAsync(console, [deployment.Location], cancellationToken);
         await using var client = await takeover.Location.ConnectAsync(cancellationToken);
         var rollback = new TakeoverRollback(
             takeover.SiteIn(client), takeover.Request, TimeProvider.System, Report, WarnAsync);

@@ -154,19 +154,6 @@ public static class DestructiveAdvice
         "To accept the loss of all its keys that aren't in an earlier backup, run the command with "
         + $"{variable}={name}: see {Guide}#delete-a-deployment-without-a-backup";
 
-    /// <summary>Offers to disable the subchart of servers that a takeover has replaced.</summary>
-    /// <param name="command">The command of Helm, with the word CHART in place of the chart.</param>
-    public static string DisableSubchart(string command) =>
-        "Check that the application keeps the address and the password of Redis without the subchart: see "
-        + Docs.Link($"docs/reference/takeover-sources.md#a-subchart. Then run `{command}`, with your chart as CHART. ")
-        + "That deletes the old servers, and ends the way back";
-
-    /// <summary>Offers to take servers that a takeover has replaced out of an application's chart.</summary>
-    /// <param name="release">The name of the Helm release.</param>
-    public static string RemoveRedisFromChart(string release) =>
-        $"Change the chart or its values so that it renders neither Redis nor its Services, and upgrade {release}. "
-        + $"That deletes the old servers, and ends the way back: see {Guide}#retire-a-helm-release";
-
     /// <summary>Offers to deploy servers again on another NFS export.</summary>
     public static string ChangeExport() =>
         "To use another export, or a new address of the NFS server, destroy the deployment or remove the pool, and "

@@ -90,7 +90,7 @@ public static class TakeoverErrors
         "RI8018",
         Text: "An old server was accepting writes again after the switch, and has now been fenced to refuse them.",
         Cause: "Clients that connect to its pod may have written there.",
-        Remedy: "If you need these writes, save them before you finish the takeover: see "
+        Remedy: "If you need these writes, save them before you remove the old servers: see "
             + "docs/runbooks/takeover.md#if-both-sides-have-writes.",
         Severity.Warning);
 
@@ -143,8 +143,8 @@ public static class TakeoverErrors
         "RI8034",
         Text: "The setting `takeover`, or its whole deployment, is being removed while the old pods are still stopped.",
         Cause: "The takeover's record is kept, because only that record can make the old servers work again.",
-        Remedy: "End the takeover with `redisinfra takeover finish NAME` or `redisinfra takeover rollback NAME`. Then "
-            + "run the command again: see docs/how-to/take-over.md#finish-or-roll-back.");
+        Remedy: "First remove the old installation, or run `redisinfra takeover rollback NAME`. Then run the command "
+            + "again: see docs/how-to/take-over.md#clean-up.");
 
     public static readonly DiagnosticDescriptor RollbackImpossible = new(
         "RI8035",
@@ -178,6 +178,6 @@ public static class TakeoverErrors
         "RI8041",
         Text: "The Service of an alias was switched away from other servers, which still accept writes.",
         Cause: "Clients that are still connected to these servers go on writing there.",
-        Remedy: "Restart the clients now: see docs/runbooks/takeover.md#after-the-takeover-is-finished.",
+        Remedy: "Restart the clients now: see docs/runbooks/takeover.md#after-the-clean-up.",
         Severity.Warning);
 }

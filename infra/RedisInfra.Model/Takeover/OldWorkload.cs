@@ -18,9 +18,6 @@ public sealed record OldWorkload(string Kind, string Name)
     /// <summary>Whether the containers stay running after the switch, because a stop would lose their data.</summary>
     public bool KeepsRunning { get; set; }
 
-    /// <summary>The Helm release that has installed the workload; null if there is none.</summary>
-    public string? Release { get; set; }
-
     /// <summary>The names of the PVCs that the pods mount.</summary>
     public IReadOnlyList<string> Pvcs { get; set; } = [];
 

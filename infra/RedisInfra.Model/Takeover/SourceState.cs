@@ -18,6 +18,9 @@ public sealed record SourceState
 
     public IReadOnlyList<ServiceDrift> Services { get; init; } = [];
 
+    /// <summary>The old workloads and PVCs that still exist, each with its kind.</summary>
+    public IReadOnlyList<string> Remaining { get; init; } = [];
+
     /// <summary>The Services through which clients may have written to other servers.</summary>
     public IEnumerable<DivertedAlias> Diversions =>
         Services.Select(service => service.Diversion).OfType<DivertedAlias>();

@@ -1,6 +1,5 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Model.Takeover.Releases;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
@@ -11,44 +10,6 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Source">What has happened to the source since the switch.</param>
 public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? Record, SourceState Source)
 {
-    /// <summary>The Helm releases of the old workloads; empty if they weren't read.</summary>
-    public IReadOnlyList<ReleaseContents> Releases { get; init; } = [];
-
-    /// <summary>What the user does after the switch, as sentences.</summary>
-    public string StepAfterSwitch
-    {
-        get
-        {
-            if (Request.Deployment is { } old)
-            {
-                return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove {old} "
-                    + "from the program, together with `takeover`.";
-            }
-
-            var finish = $"run {FinishCommand}, which lists the old objects and removes them";
-            var shared = Releases.FirstOrDefault(
-                contents => contents.Kind is ReleaseKind.Subchart or ReleaseKind.OwnTemplates);
-            if (shared is not null)
-            {
-                return $"{shared.Description} Any upgrade that still renders Redis would revert the switched Services. "
-                    + $"If your applications don't work, {RollbackCommand} goes back. {shared.RemovalStep} At the end, "
-                    + $"{finish}.";
-            }
-
-            // Helm has deleted the old servers, so there is no way back to offer.
-            if (Releases is [{ Kind: ReleaseKind.NoRedis } upgraded])
-                return $"{upgraded.Description} Now {finish}.";
-
-            var step = $"When your applications work, {finish}. "
-                + $"As long as the old servers have their data, {RollbackCommand} goes back.";
-            var release = Record?.Workloads.Select(workload => workload.Release).OfType<string>().FirstOrDefault();
-            return release is null
-                ? step
-                : $"{step} Don't upgrade or uninstall the Helm release {release} while it renders Redis: Helm would "
-                    + "revert or remove the switched Services.";
-        }
-    }
-
     /// <summary>What <c>up</c> still has to do, as a clause; null if nothing.</summary>
     public string? Work => Record?.Stage switch
     {
@@ -64,12 +25,11 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
 
     private string Where => Request.Target.Name;
 
-    private string FinishCommand => $"`redisinfra takeover finish {Request.Target.Deployment}`";
-
     private string RollbackCommand => $"`redisinfra takeover rollback {Request.Target.Deployment}`";
 
     /// <summary>The findings for <c>status</c>. If nothing is wrong, the only one is the next step.</summary>
-    public IReadOnlyList<Finding> Findings() => Record?.Stage switch
+    /// <param name="isHealthy">Whether the deployment is known to work. Only then may the source be removed.</param>
+    public IReadOnlyList<Finding> Findings(bool isHealthy) => Record?.Stage switch
     {
         null when Request.Rehearse => NextStep(
             HealthLevel.Ok, "The takeover is only rehearsed, so clients still use the old servers.",
@@ -79,13 +39,11 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
             "Unless an update is running, run `redisinfra up`."),
         TakeoverStage.Copying or TakeoverStage.Switching =>
             [new(HealthLevel.Failing, TakeoverErrors.SwitchInterrupted.At(Where))],
-        TakeoverStage.Switched or TakeoverStage.Finishing when Faults().Any() => [.. Faults()],
-        TakeoverStage.Switched => NextStep(HealthLevel.Ok, "Clients use this deployment.", StepAfterSwitch),
-        TakeoverStage.Finishing => NextStep(
-            HealthLevel.AtRisk, "The old installation is only partly removed.", $"Run {FinishCommand} again."),
-        TakeoverStage.Finished => NextStep(
-            HealthLevel.Ok, "The takeover is finished.",
-            "Run `redisinfra up` without `takeover`. Keep `serviceAliases`."),
+        TakeoverStage.Switched when Faults().Any() => [.. Faults()],
+        TakeoverStage.Switched when !isHealthy => NextStep(
+            HealthLevel.Ok, "Clients use this deployment.",
+            $"Keep the old servers until it works. {RollbackCommand} goes back, and loses the newer writes."),
+        TakeoverStage.Switched => NextStep(HealthLevel.Ok, DescribeSwitch(), CleanUp()),
         _ => [new(HealthLevel.Failing, DescribeRollback())],
     };
 
@@ -98,6 +56,22 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
         _ => TakeoverErrors.RollbackInterrupted.At(
             Where, remedy: $"Run {RollbackCommand} again now, or `redisinfra up` to stay with this deployment."),
     };
+
+    private string DescribeSwitch() => Record is { WasWritableAgain: true }
+        ? "Clients use this deployment, but the old servers may have writes from after the switch."
+        : "Clients use this deployment.";
+
+    private string CleanUp()
+    {
+        if (Request.Deployment is { } old)
+            return $"When your applications work, remove {old} together with `takeover`, and keep `serviceAliases`.";
+        if (Source.Remaining.Count == 0)
+            return "When you no longer need the old servers, remove `takeover`, and keep `serviceAliases`.";
+
+        var objects = string.Join(", ", Source.Remaining);
+        return $"When your applications work, remove the old installation ({objects}). That can delete the switched "
+            + "Services, unless you follow docs/how-to/take-over.md#clean-up.";
+    }
 
     private Finding[] NextStep(HealthLevel level, string state, string step) =>
         [new(level, TakeoverErrors.NextStep.At(Where, state, remedy: step))];
@@ -114,7 +88,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
                 $"The Service {service} was changed or deleted after the switch.",
                 cause: "Helm, Argo CD and Flux do that as long as they render the old Redis. Clients may be unable "
                     + "to connect.",
-                remedy: "Run `redisinfra up`, which repairs the Service. Then finish the takeover.");
+                remedy: "Run `redisinfra up`, which repairs the Service. Then remove the old installation.");
             yield return new(HealthLevel.Failing, diversion?.Describe(Where) ?? reverted);
         }
 

@@ -1,6 +1,7 @@
 using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Servers;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Redis.Diagnostics;
 
@@ -51,10 +52,13 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>The servers of the target that a rollback may have fenced, as they were before.</summary>
     public IReadOnlyList<OldServer> FencedTarget { get; set; } = [];
 
-    /// <summary>
-    /// The UIDs of the objects that are being removed. Without the workloads, a later run couldn't find them all.
-    /// </summary>
-    public IReadOnlyList<string> Leftovers { get; set; } = [];
+    /// <summary>The old workloads and their PVCs.</summary>
+    public IEnumerable<(string Kind, string Name)> OldObjects =>
+        WorkloadsAnd(Workloads.SelectMany(workload => workload.Pvcs));
+
+    /// <summary>The old workloads, and the PVCs of the old masters.</summary>
+    public IEnumerable<(string Kind, string Name)> NeededForRollback =>
+        WorkloadsAnd(Old.Where(server => server.IsMaster).SelectMany(master => master.Pvcs));
 
     /// <summary>Whether the stored record is lost, and only the marker in the target shows the switch.</summary>
     public bool IsFromMarker => Stage == TakeoverStage.Switched && Old.Count == 0;
@@ -84,6 +88,9 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
             return server with { Settings = earlier?.Settings ?? server.Settings };
         }
     }
+
+    private IEnumerable<(string Kind, string Name)> WorkloadsAnd(IEnumerable<string> pvcs) =>
+        Workloads.Select(workload => (workload.Kind, workload.Name)).Concat(pvcs.Select(pvc => (Kinds.Pvc, pvc)));
 }
 
 /// <summary>How far a takeover has come. Each stage is stored before its work begins.</summary>
@@ -95,14 +102,8 @@ public enum TakeoverStage
     /// <summary>The target has all keys, and its keys are now the valid data. Nothing is ever copied again.</summary>
     Switching,
 
-    /// <summary>Clients use the target. The takeover can now be finished or rolled back.</summary>
+    /// <summary>Clients use the target. The user removes the source, or rolls back.</summary>
     Switched,
-
-    /// <summary>The old installation is being removed, so there is no way back.</summary>
-    Finishing,
-
-    /// <summary>The old installation is removed.</summary>
-    Finished,
 
     /// <summary>The old servers start for a rollback. The target has the valid data, but may be fenced.</summary>
     RestartingSource,

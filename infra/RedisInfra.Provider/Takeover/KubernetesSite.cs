@@ -165,12 +165,12 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
             await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels: true), time, cancellationToken);
         });
 
-    public Task<OldWorkload> CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+    public Task CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken) =>
         CallApiAsync(async () =>
         {
             try
             {
-                return await _workloads.CheckAsync(workload, cancellationToken);
+                await _workloads.CheckAsync(workload, cancellationToken);
             }
             catch (KubeException refusal) when ((int)refusal.Status is >= 400 and < 500)
             {
@@ -196,8 +196,9 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
     public Task<bool> ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken) =>
         CallApiAsync(() => _workloads.ReleaseAsync(workload, cancellationToken));
 
-    public Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken) =>
-        CallApiAsync(() => _workloads.FindMissingAsync(record, cancellationToken));
+    public Task<IReadOnlyList<(string Kind, string Name)>> FindExistingAsync(
+        IEnumerable<(string Kind, string Name)> objects, CancellationToken cancellationToken) =>
+        CallApiAsync(() => _workloads.FindExistingAsync(objects, cancellationToken));
 
     private async Task ReturnToSourceAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {

@@ -19,8 +19,7 @@ internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimePr
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Sends the changes as dry runs, which RBAC and admission policies judge like real ones.</summary>
-    /// <returns>The workload with its Helm release.</returns>
-    public async Task<OldWorkload> CheckAsync(OldWorkload workload, CancellationToken cancellationToken)
+    public async Task CheckAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
         var dryRun = new ApplyOptions { DryRun = true };
         await HoldAsync(workload, dryRun, cancellationToken);
@@ -30,9 +29,6 @@ internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimePr
             var patch = workload.KeepsRunning ? [] : StopPatches.StopPod(pod);
             await PatchAsync(Kinds.Pod, pod, patch, dryRun, cancellationToken);
         }
-
-        var found = await GetAsync(workload.Kind, workload.Name, cancellationToken);
-        return workload with { Release = found?.Metadata().Annotations.Find("meta.helm.sh/release-name") };
     }
 
     /// <summary>Keeps the workload from starting or replacing pods. Its containers keep running.</summary>
@@ -91,22 +87,18 @@ internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimePr
         return true;
     }
 
-    /// <summary>The workloads and PVCs of old masters that are deleted, each with its kind.</summary>
-    public async Task<IReadOnlyList<string>> FindMissingAsync(
-        TakeoverRecord record, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<(string Kind, string Name)>> FindExistingAsync(
+        IEnumerable<(string Kind, string Name)> objects, CancellationToken cancellationToken)
     {
-        var pvcs = record.Old.Where(server => server.IsMaster).SelectMany(master => master.Pvcs);
-        var needed = record.Workloads.Select(workload => (workload.Kind, workload.Name))
-            .Concat(pvcs.Select(pvc => (Kinds.Pvc, pvc)));
-        List<string> missing = [];
-        foreach (var (kind, name) in needed)
+        List<(string, string)> existing = [];
+        foreach (var (kind, name) in objects)
         {
             var found = await GetAsync(kind, name, cancellationToken);
-            if (found is null || found.Metadata().DeletionTimestamp is not null)
-                missing.Add($"{kind} {name}");
+            if (found is not null && found.Metadata().DeletionTimestamp is null)
+                existing.Add((kind, name));
         }
 
-        return missing;
+        return existing;
     }
 
     private static PodInfo Describe(JsonObject pod) => SourceNamespace.ReadPod(pod.As<V1Pod>());

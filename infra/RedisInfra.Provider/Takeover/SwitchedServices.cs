@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>The Services that a takeover has taken from the source, until the takeover is finished.</summary>
+/// <summary>The Services that a takeover has taken from the source, while `takeover` is declared.</summary>
 /// <param name="isTls">Whether their clients use TLS.</param>
 internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases, bool isTls)
 {

@@ -72,11 +72,10 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     Task<IReadOnlyList<ServiceDrift>> ITakeoverSite.FindDriftAsync(TakeoverRecord record, CancellationToken token) =>
         None<ServiceDrift>();
 
-    Task<IReadOnlyList<string>> ITakeoverSite.FindMissingAsync(TakeoverRecord record, CancellationToken token) =>
-        None<string>();
+    Task<IReadOnlyList<(string Kind, string Name)>> ITakeoverSite.FindExistingAsync(
+        IEnumerable<(string Kind, string Name)> objects, CancellationToken token) => None<(string, string)>();
 
-    Task<OldWorkload> ITakeoverSite.CheckStopAsync(OldWorkload workload, CancellationToken token) =>
-        Task.FromResult(workload);
+    Task ITakeoverSite.CheckStopAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
 
     Task ITakeoverSite.GateAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
 

@@ -14,16 +14,16 @@ public sealed class ChartSoakTests : ProjectFixture
     {
         var chart = Chart.Others[name];
         await using var takeover = new ChartTakeover(Project, chart);
-        var inspection = await takeover.InstallAsync();
+        await takeover.InstallAsync();
 
         await takeover.SwitchAndRollBackAsync();
         await takeover.EnsureSwitchedAsync();
         await takeover.DisturbAsync();
 
         if (name == "subchart")
-            await FinishSubchartAsync(takeover, inspection);
+            await CleanUpSubchartAsync(takeover);
         else
-            await takeover.FinishAsync(chart.HasTls ? [$"Secret/{Chart.Certificate}"] : []);
+            await takeover.CleanUpAsync(takeover.Helm.EmptyAndUninstallAsync);
     }
 
     /// <summary>By time alone, few kills would hit the copy or the switch. So most wait until that begins.</summary>
@@ -54,19 +54,17 @@ public sealed class ChartSoakTests : ProjectFixture
     }
 
     /// <summary>The release also has the application, so it must stay.</summary>
-    private async Task FinishSubchartAsync(ChartTakeover takeover, CliResult inspection)
+    private async Task CleanUpSubchartAsync(ChartTakeover takeover)
     {
         const string Application = "shop-application";
-        inspection.Says("subchart", "redis.enabled=false");
         var pod = await Project.UidAsync($"{Application}-0");
         var address = await Project.AddressAsync("shop-redis-master");
         await using var writers = await takeover.StartWritersAsync();
-        (await Project.RunAsync("takeover finish", "orders", "--yes")).Refused("RI8046", "redis.enabled=false");
 
         (await takeover.Helm.UpgradeAsync("--set", "redis.enabled=false")).Succeeded();
         var history = (await Project.ObjectsAsync()).Keys.Where(name => name.Contains("sh.helm.release"));
         string[] objects = [$"StatefulSet/{Application}", $"Pod/{Application}-0", $"ConfigMap/{Application}"];
-        await takeover.FinishAsync([.. objects, "Secret/shop-redis", .. history]);
+        await takeover.CleanUpAsync(() => Task.CompletedTask, [.. objects, .. history]);
         (await takeover.Helm.UpgradeAsync("--wait")).Succeeded();
 
         var errors = await writers.LostNothingAsync();

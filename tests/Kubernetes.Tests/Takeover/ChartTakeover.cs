@@ -26,8 +26,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
 
     /// <summary>Installs and fills the release, and declares the rehearsal that <c>inspect</c> proposes.</summary>
     /// <param name="keys">The default is enough for a copy in many batches. The benchmark takes over a million.</param>
-    /// <returns>The result of <c>inspect</c>.</returns>
-    public async Task<CliResult> InstallAsync(int keys = 20_000)
+    public async Task InstallAsync(int keys = 20_000)
     {
         await Helm.InstallAsync();
         if (chart.HasTls)
@@ -41,13 +40,12 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
         await OldKeys.FillAsync(chart.Servers, keys);
         _digest = await OldKeys.DigestAsync(chart.Servers);
 
-        var inspection = await InspectAsync();
+        await InspectAsync();
         project.Set("orders.clients", "[ cidr: 10.250.0.0/24, podLabels: { app.kubernetes.io/name: application } ]");
         project.Set("orders.resources.cpu", "20m");
         project.Set("orders.takeover.maxPause", Writers.MaxPause);
         foreach (var (path, value) in chart.Settings)
             project.Set($"orders.{path}", value);
-        return inspection;
     }
 
     public async Task<Writers> StartWritersAsync()
@@ -157,16 +155,24 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
         Assert.False((await RecordAsync())!.WasWritableAgain);
     }
 
-    /// <summary>Removes the leftovers, and checks that neither the clients nor the deployment have suffered.</summary>
+    /// <summary>Follows the clean-up, and checks that neither the clients nor the deployment have suffered.</summary>
+    /// <param name="removeRedis">Takes Redis out of the release.</param>
     /// <param name="kept">The objects of the release that must stay besides the aliases, each as "kind/name".</param>
-    public async Task FinishAsync(params string[] kept)
+    public async Task CleanUpAsync(Func<Task> removeRedis, params string[] kept)
     {
         await using var writers = await StartWritersAsync();
-        string[] consent = (await RecordAsync())!.WasWritableAgain ? ["--accept-data-loss"] : [];
-        (await project.RunAsync("takeover finish", ["orders", "--yes", .. consent])).Succeeded();
-        Assert.DoesNotMatch($"takeover:|passwordSecret:|{Chart.Password}", File.ReadAllText(project.StackFile));
+        var workloads = (await RecordAsync())!.Workloads;
+        var pvcs = workloads.SelectMany(workload => workload.Pvcs).ToArray();
+        await removeRedis();
+        await Poll.UntilAsync(
+            async () => (await project.PodsAsync(chart.Servers)).Count == 0, Poll.Healing, () => "the old pods to go");
+        (await project.RunAsync("status")).Succeeded().Says(["RI8030", .. pvcs]);
+        if (pvcs.Length > 0)
+            await project.KubectlAsync(["delete", "pvc", .. pvcs]);
+        project.Set("orders.takeover", null);
         (await project.UpAsync()).Succeeded();
 
+        kept = [.. kept, .. workloads.SelectMany(workload => workload.Secrets).Select(name => $"Secret/{name}")];
         await OnlyRemainAsync([.. kept, .. chart.Aliases.Select(alias => $"Service/{alias}")]);
         Assert.Null(await RecordAsync());
         await OnlyNewServersServeAsync();
@@ -202,7 +208,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
     public ValueTask DisposeAsync() => default;
 
     /// <summary>Replaces the project's files with those that <c>inspect</c> writes.</summary>
-    private async Task<CliResult> InspectAsync()
+    private async Task InspectAsync()
     {
         File.Delete(project.StackFile);
         File.Delete(Path.Combine(project.Folder, "Pulumi.yaml"));
@@ -212,7 +218,7 @@ internal sealed class ChartTakeover(CliProject project, Chart chart) : IAsyncDis
             "--stack", CliProject.Stack, "--context", Lab.Context,
         ];
         await using var run = new CliRun(CliRun.Launcher, arguments, project.Environment);
-        return (await run.EndAsync(CliProject.Limit)).Succeeded();
+        (await run.EndAsync(CliProject.Limit)).Succeeded();
     }
 
     private async Task<string[]> OldPodUidsAsync() =>

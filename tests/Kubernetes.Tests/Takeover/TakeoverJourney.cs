@@ -63,15 +63,15 @@ public sealed class TakeoverJourney(Journey.State state) : Journey(state)
         Project.Set("orders.allowDataLoss", $"[{string.Join(',', codes)}]");
         (await Project.UpAsync()).Succeeded().Says("RI8018");
         await Takeover.OnlyNewServersServeAsync();
-        (await Project.RunAsync("takeover finish", "orders", "--yes")).Refused("--accept-data-loss");
+        (await Project.RunAsync("status")).Says("may have writes from after the switch");
     }
 
     [Step]
-    public async Task Finish_UnderLoad_LeavesOnlyTheServiceOfTheRelease()
+    public async Task CleanUp_UnderLoad_LeavesOnlyTheServiceAndTheSecretOfTheRelease()
     {
         await Takeover.EnsureSwitchedAsync();
 
-        await Takeover.FinishAsync();
+        await Takeover.CleanUpAsync(Takeover.Helm.EmptyAndUninstallAsync);
     }
 
     /// <summary>Others' charts don't meet the restricted Pod Security level, and a takeover patches them.</summary>

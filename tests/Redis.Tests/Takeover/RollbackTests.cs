@@ -89,23 +89,18 @@ public sealed class RollbackTests : TakeoverFixture
     }
 
     [Fact]
-    public async Task RecordShowsNoWayBack_IsRefused_AndTheTargetKeepsServing()
+    public async Task RecordIsLost_IsRefused_AndTheTargetKeepsServing()
     {
         await using var old = await StartAsync(Standalone);
         await using var desired = await StartAsync(Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await scene.Run.RunAsync(Token);
-        var finishing = scene.Site.Record! with { Stage = TakeoverStage.Finishing };
-        (TakeoverRecord? Record, string Code)[] cases = [(finishing, "RI8035"), (null, "RI5010")];
+        scene.Site.Record = null;
 
-        foreach (var (record, code) in cases)
-        {
-            scene.Site.Record = record;
-            var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Rollback.RunAsync(Token));
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Rollback.RunAsync(Token));
 
-            Assert.StartsWith(code, refusal.Message);
-            Assert.Equal(("", "NOREPLICAS"), (await WriteAsync(desired), await WriteAsync(old)));
-        }
+        Assert.StartsWith("RI5010", refusal.Message);
+        Assert.Equal(("", "NOREPLICAS"), (await WriteAsync(desired), await WriteAsync(old)));
     }
 
     [Theory]

@@ -32,7 +32,7 @@ public sealed class SameNameTests
     [Theory]
     [InlineData("redisinfra restore cache-main --before-flush", "redisinfra restore shop/cache-main --before-flush")]
     [InlineData("redisinfra connect cache --pod cache-0", "redisinfra connect shop/cache --pod cache-0")]
-    [InlineData("Run `redisinfra takeover finish cache`.", "Run `redisinfra takeover finish shop/cache`.")]
+    [InlineData("Run `redisinfra takeover rollback cache`.", "Run `redisinfra takeover rollback shop/cache`.")]
     [InlineData("Run redisinfra up for cache.", "Run redisinfra up for cache.")]
     public void Status_AdviceHasACommand_QualifiesOnlyItsDeployment(string advice, string expected) =>
         Assert.Equal(expected, DeploymentStatus.QualifyCommands(advice, "shop/", "cache"));

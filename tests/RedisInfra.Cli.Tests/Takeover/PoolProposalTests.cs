@@ -49,7 +49,7 @@ public class PoolProposalTests
 
         Assert.Equal(NutcrackerPoolReader.Keys.Order(), s_keys.Select(key => key.Key).Order());
         Assert.All(s_keys, key => Assert.Contains(key.Proposed, text));
-        Assert.DoesNotContain(Password, text + proposal.CSharp("orders"));
+        Assert.DoesNotContain(Password, text);
         var pool = await ReadAsync(text);
         Assert.Equal((26379, TimeSpan.FromSeconds(1), 3), (pool.Port, pool.Timeout, pool.Weights[1]));
     }
@@ -92,19 +92,6 @@ public class PoolProposalTests
     [InlineData("false", "The pool beta is left out: its servers are memcached")]
     public Task StackFile_AnotherPool_IsNamed(string isRedis, string comment) => AssertValidAsync(
         $"{FileWith()}beta:\n  listen: h:2\n  redis: {isRedis}\n  servers:\n   - c:1:1\n", comment);
-
-    [Fact]
-    public async Task CSharp_EveryHash_NamesTheSameHashAsTheStackFile()
-    {
-        foreach (var (word, _) in RingNames.Hashes)
-        {
-            var proposal = Propose(FileWith($"hash: {word}"));
-
-            var pool = await ReadAsync(proposal.StackFile("orders"));
-
-            Assert.Contains($"Hash = TwemproxyHash.{pool.Hash},", proposal.CSharp("orders"));
-        }
-    }
 
     [Theory]
     [InlineData("worker_threads: 4", "a:1:1", "\"worker_threads\" is unknown")]

@@ -36,33 +36,6 @@ public class ProposalTests
         """,
         s_proposal.StackFile("orders"));
 
-    [Fact]
-    public void CSharp_OfASentinelSet_SaysTheSame() => Assert.EndsWith(
-        """
-        var redis = new RedisSentinel("orders", new RedisSentinelArgs
-        {
-            Namespace = "shop",
-            MasterName = "mymaster",
-            Replicas = 1,
-            Server = new()
-            {
-                Resources = new() { Memory = "512Mi" },
-                Storage = new RedisStorage.Claims { Size = "8Gi" },
-                MaxMemoryPolicy = RedisMaxMemoryPolicy.AllKeysLru,
-            },
-            Password = new Config().RequireSecret("redisPassword"),
-            AllowWeakPasswords = true,
-            ServiceAliases = { "shop-redis" },
-            Takeover = new()
-            {
-                Service = "shop-redis",
-                Rehearse = true,
-            },
-        });
-
-        """,
-        s_proposal.CSharp("orders"));
-
     private static FoundServer Server(string role) => new(
         new($"old-{role}", 6379, IsPod: true), "",
         InfoText.Parse($"redis_version:7.0.1\nrole:{role}\nmaxmemory_policy:allkeys-lru"));

@@ -135,9 +135,7 @@ public sealed class OldPodsTests
     [Theory]
     [InlineData(TakeoverStage.Copying, HealthLevel.Failing, "Run up again now")]
     [InlineData(TakeoverStage.Switching, HealthLevel.Failing, "Run up again now")]
-    [InlineData(TakeoverStage.Switched, HealthLevel.Ok, "takeover finish orders")]
-    [InlineData(TakeoverStage.Finishing, HealthLevel.AtRisk, "takeover finish orders")]
-    [InlineData(TakeoverStage.Finished, HealthLevel.Ok, "without `takeover`")]
+    [InlineData(TakeoverStage.Switched, HealthLevel.Ok, "remove `takeover`")]
     [InlineData(TakeoverStage.RestartingSource, HealthLevel.Failing, "takeover rollback orders")]
     [InlineData(TakeoverStage.RollingBack, HealthLevel.Failing, "takeover rollback orders")]
     [InlineData(TakeoverStage.RolledBack, HealthLevel.Failing, "out of the stack")]
@@ -145,10 +143,23 @@ public sealed class OldPodsTests
     {
         var record = RecordOf(new("StatefulSet", "old")) with { Stage = stage };
 
-        var finding = Assert.Single(new TakeoverProgress(s_request, record, new()).Findings());
+        var finding = Assert.Single(new TakeoverProgress(s_request, record, new()).Findings(isHealthy: true));
 
         Assert.Equal(level, finding.Level);
         Assert.Contains(step, finding.Message.Remedy);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Findings_AfterTheSwitch_OnlyNameTheOldObjectsOfAHealthyDeployment(bool isHealthy)
+    {
+        var source = new SourceState { Remaining = ["StatefulSet old", "PersistentVolumeClaim data-old-0"] };
+        var progress = new TakeoverProgress(s_request, RecordOf(new("StatefulSet", "old")), source);
+
+        var advice = Assert.Single(progress.Findings(isHealthy)).Message.Remedy;
+
+        Assert.Equal(isHealthy, advice.Contains("(StatefulSet old, PersistentVolumeClaim data-old-0)"));
     }
 
     [Fact]
@@ -163,7 +174,11 @@ public sealed class OldPodsTests
         ];
 
         foreach (var state in others.Append(diverted))
-            Assert.NotEqual(HealthLevel.Ok, new TakeoverProgress(s_request, record, state).Findings().Single().Level);
+        {
+            var finding = Assert.Single(new TakeoverProgress(s_request, record, state).Findings(isHealthy: true));
+            Assert.NotEqual(HealthLevel.Ok, finding.Level);
+        }
+
         Assert.All(others, state => state.RequireConsent(s_request));
         Assert.Throws<DiagnosticException>(() => diverted.RequireConsent(s_request));
     }
