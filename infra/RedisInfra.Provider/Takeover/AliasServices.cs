@@ -43,7 +43,7 @@ internal sealed class AliasServices(IKubeClient client, KubernetesSettings kuber
             var plan = new AliasPlan(routes, serviceName, existing, isForeign || isEdited ? isTls : null, poolPorts);
             return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan)
             {
-                Version = (string?)service?["metadata"]?["resourceVersion"],
+                Found = service,
                 IsEdited = isEdited,
             };
         });
@@ -81,8 +81,8 @@ internal sealed class AliasServices(IKubeClient client, KubernetesSettings kuber
             ["namespace"] = alias.Namespace,
             ["labels"] = DeploymentLabels.Common(kubernetes),
         };
-        if (alias.Service is not null)
-            metadata["annotations"] = OwnershipPatch();
+        if (alias.Found is { } found)
+            metadata["annotations"] = OwnershipPatch(found);
         var service = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Service", ["metadata"] = metadata };
         var spec = alias.Plan.Spec();
         service["spec"] = spec;
@@ -121,13 +121,11 @@ internal sealed class AliasServices(IKubeClient client, KubernetesSettings kuber
     }
 
     /// <summary>Takes a Service away from its former owner, who then doesn't delete it.</summary>
-    private static JsonObject OwnershipPatch()
+    private static JsonObject OwnershipPatch(JsonObject service)
     {
-        var annotations = new JsonObject();
+        var annotations = KeepAnnotations.For(service);
         foreach (var key in s_ownerAnnotations)
             annotations[key] = null;
-        foreach (var (key, value) in KeepAnnotations.All)
-            annotations[key] = value;
         return annotations;
     }
 

@@ -9,35 +9,44 @@ namespace RedisInfra.Provider.Takeover;
 /// </summary>
 internal static class KeepAnnotations
 {
-    /// <summary>Lists the annotations that were added, so that a rollback removes no annotation of the user.</summary>
-    private const string Added = "redisinfra.io/added-annotations";
+    private const string SyncOptions = "argocd.argoproj.io/sync-options";
 
-    public static IReadOnlyDictionary<string, string> All { get; } = new Dictionary<string, string>
+    /// <summary>The values that the annotations had before, as a merge patch for a rollback.</summary>
+    private const string Before = "redisinfra.io/annotations-before";
+
+    /// <summary>The annotations for an object. Its other sync options of Argo CD stay.</summary>
+    public static JsonObject For(JsonObject found)
     {
-        ["helm.sh/resource-policy"] = "keep",
-        ["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false",
-        ["kustomize.toolkit.fluxcd.io/prune"] = "disabled",
-    };
+        var options = $"{AnnotationOf(found, SyncOptions)}"
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Where(option => option.Split('=')[0] is not ("Prune" or "Delete"));
+        return new JsonObject
+        {
+            ["helm.sh/resource-policy"] = "keep",
+            [SyncOptions] = string.Join(',', [.. options, "Prune=false", "Delete=false"]),
+            ["kustomize.toolkit.fluxcd.io/prune"] = "disabled",
+        };
+    }
 
-    /// <summary>The merge patch that adds the annotations which an object lacks.</summary>
+    /// <summary>The merge patch that sets the annotations, and notes their former values once.</summary>
     public static JsonObject AddTo(JsonObject found)
     {
-        var missing = All.Keys.Where(key => found["metadata"]?["annotations"]?[key] is null).ToList();
-        var annotations = new JsonObject { [Added] = string.Join(',', AddedTo(found).Union(missing)) };
-        foreach (var key in missing)
-            annotations[key] = All[key];
+        var annotations = For(found);
+        var before = new JsonObject();
+        foreach (var (key, _) in annotations)
+            before[key] = AnnotationOf(found, key);
+        annotations[Before] = AnnotationOf(found, Before) ?? before.ToJsonString();
         return MergePatch.Annotations(annotations);
     }
 
     /// <summary>The merge patch that reverts <see cref="AddTo"/>.</summary>
     public static JsonObject RemoveFrom(JsonObject found)
     {
-        var annotations = new JsonObject { [Added] = null };
-        foreach (var key in AddedTo(found))
-            annotations[key] = null;
+        var annotations = JsonNode.Parse(AnnotationOf(found, Before) ?? "{}")!.AsObject();
+        annotations[Before] = null;
         return MergePatch.Annotations(annotations);
     }
 
-    private static string[] AddedTo(JsonObject found) =>
-        $"{found["metadata"]?["annotations"]?[Added]}".Split(',', StringSplitOptions.RemoveEmptyEntries);
+    private static string? AnnotationOf(JsonObject found, string key) =>
+        (string?)found["metadata"]?["annotations"]?[key];
 }

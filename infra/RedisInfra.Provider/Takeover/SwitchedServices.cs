@@ -23,14 +23,8 @@ internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases
 
     public async Task<IReadOnlyList<OldService>> ReadBeforeSwitchAsync(CancellationToken cancellationToken)
     {
-        List<OldService> services = [];
-        foreach (var alias in (await aliases.ReadAsync(isTls, cancellationToken)).Where(alias => alias.IsForeign))
-        {
-            if (await client.GetAsync("v1", Kinds.Service, alias.Namespace, alias.Name, cancellationToken) is { } found)
-                services.Add(new(alias.Namespace, alias.Name, WithoutState(found)));
-        }
-
-        return services;
+        var foreign = (await aliases.ReadAsync(isTls, cancellationToken)).Where(alias => alias.IsForeign);
+        return [.. foreign.Select(alias => new OldService(alias.Namespace, alias.Name, WithoutState(alias.Found!)))];
     }
 
     public async Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(

@@ -55,6 +55,22 @@ public sealed class OldObjectsTests
     }
 
     [Fact]
+    public async Task Stop_SecretHasSyncOptions_TheyAreMerged_UntilItIsReleased()
+    {
+        const string Key = "argocd.argoproj.io/sync-options";
+        const string OfUser = "ServerSideApply=true, Prune=confirm";
+        Old(Kinds.Secret)["metadata"]!["annotations"] = new JsonObject { [Key] = OfUser };
+
+        await _workloads.StopAsync(s_workload, default);
+        await _workloads.StopAsync(s_workload, default);
+        var merged = Old(Kinds.Secret).Metadata().Annotations[Key];
+        await _workloads.ReleaseAsync(s_workload, default);
+
+        Assert.Equal("ServerSideApply=true,Prune=false,Delete=false", merged);
+        Assert.Equal(OfUser, Assert.Single(Old(Kinds.Secret).Metadata().Annotations).Value);
+    }
+
+    [Fact]
     public async Task Release_HelmHasChangedTheTemplate_StartsThePod_ButNoRollout()
     {
         await _workloads.StopAsync(s_workload, default);

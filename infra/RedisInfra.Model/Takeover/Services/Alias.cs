@@ -10,8 +10,11 @@ namespace RedisInfra.Model.Takeover.Services;
 /// <param name="Plan">The changes that make the Service lead to the deployment.</param>
 public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, bool IsForeign, AliasPlan Plan)
 {
+    /// <summary>The Service as Kubernetes has returned it; null if there is none.</summary>
+    public JsonObject? Found { get; init; }
+
     /// <summary>The resourceVersion of the Service; null if there is none.</summary>
-    public string? Version { get; init; }
+    public string? Version => (string?)Found?["metadata"]?["resourceVersion"];
 
     /// <summary>Whether the Service differs from what our provider has last written to it.</summary>
     public bool IsEdited { get; init; }
