@@ -4,6 +4,7 @@ using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Shared;
+using RedisInfra.Model.Takeover.Services;
 using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
 
 namespace RedisInfra.Components;
@@ -175,10 +176,13 @@ internal sealed class PreflightBuilder
         if (tls?.SecretName is not { } secret)
             return;
 
-        var need = Output.Tuple(secret.ToOutput(), _scope.NamespaceDomain).Apply(values =>
+        var clusterDomain = _scope.Args.ClusterDomain.ToOutput();
+        var need = Output.Tuple(secret.ToOutput(), _scope.Namespace, clusterDomain).Apply(values =>
         {
-            var (secretName, domain) = values;
-            return new CertificateNeed("Tls.SecretName", secretName, [.. hosts.Select(host => $"{host}.{domain}")]);
+            var (secretName, ns, domain) = values;
+            var names = hosts.Concat(_scope.Aliases).Select(host => AliasRoutes.ParseAlias(host, ns))
+                .Select(host => $"{host.Name}.{host.Namespace}.svc.{domain}");
+            return new CertificateNeed("Tls.SecretName", secretName, [.. names]);
         });
         Needs.Certificates.Add(need.Apply(certificate => SpecJson.Write(certificate)));
     }

@@ -18,13 +18,9 @@ internal sealed record CredentialsContent
     /// <summary>The users of applications at the Sentinels; null without Sentinels.</summary>
     public IReadOnlyList<AclUser>? SentinelUsers { get; init; }
 
-    /// <inheritdoc cref="CredentialsSpec.Logins"/>
-    public IReadOnlyList<DeclaredLogin> Logins =>
-    [
-        .. Users.Select(user => user.Password?.Describe(user.Name, isAtSentinels: false))
-            .Concat((SentinelUsers ?? []).Select(user => user.Password?.Describe(user.Name, isAtSentinels: true)))
-            .OfType<DeclaredLogin>(),
-    ];
+    /// <summary>The users that can log in, with their passwords.</summary>
+    public IReadOnlyList<(DeclaredLogin Login, UserPassword Password)> Logins =>
+        [.. LoginsOf(Users, isAtSentinels: false), .. LoginsOf(SentinelUsers ?? [], isAtSentinels: true)];
 
     /// <summary>The TLS settings of the servers; null without TLS.</summary>
     public ServerTls? Tls { get; init; }
@@ -34,6 +30,13 @@ internal sealed record CredentialsContent
 
     /// <summary>The addresses that members of a Redis Cluster report to clients; null for other topologies.</summary>
     public Output<string>? ExternalAddresses { get; init; }
+
+    private static IEnumerable<(DeclaredLogin, UserPassword)> LoginsOf(
+        IEnumerable<AclUser> users, bool isAtSentinels) =>
+        from user in users
+        let password = user.Password
+        where password is not null
+        select (password.Describe(user.Name, isAtSentinels), password);
 }
 
 /// <summary>What clients of twemproxy use to connect.</summary>

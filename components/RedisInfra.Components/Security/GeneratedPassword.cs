@@ -13,7 +13,7 @@ internal sealed class GeneratedPassword(string name, GeneratedPassword.Args args
     [Output("result"), Secret]
     public Output<string> Result { get; private set; } = null!;
 
-    internal sealed class Args(GeneratedPasswordSpec spec) : SpecArgs<GeneratedPasswordSpec>(spec)
+    internal sealed class Args(Output<GeneratedPasswordSpec> spec) : SpecArgs<GeneratedPasswordSpec>(spec)
     {
         /// <summary>The password to use if the deployment has none yet. A later change has no effect.</summary>
         [Input("initial", required: true), Secret]

@@ -63,6 +63,9 @@ internal sealed record PodCredentials(
     /// <summary>The file mode 0440 in decimal notation, because JSON has no octal numbers.</summary>
     public const int ReadableByGroup = 288;
 
+    /// <inheritdoc cref="CredentialsContent.Logins"/>
+    public IReadOnlyList<(DeclaredLogin Login, UserPassword Password)> Logins { get; private init; } = [];
+
     /// <summary>The key of the file with the server's settings that change without a restart.</summary>
     private string SettingsKey { get; init; } = LiveSettings.File;
 
@@ -75,7 +78,10 @@ internal sealed record PodCredentials(
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;
-        var spec = new CredentialsSpec(content.Pods, Labels.Create(scope.Name, "access")) { Logins = content.Logins };
+        var spec = new CredentialsSpec(content.Pods, Labels.Create(scope.Name, "access"))
+        {
+            Logins = [.. content.Logins.Select(user => user.Login)],
+        };
         var args = new Credentials.Args(spec)
         {
             Name = name,
@@ -107,7 +113,7 @@ internal sealed record PodCredentials(
         }
 
         var secret = new Credentials(scope.ChildName("access"), args, scope.Child());
-        return new PodCredentials(seed, name, secret, tls, content.Proxies, passwords);
+        return new PodCredentials(seed, name, secret, tls, content.Proxies, passwords) { Logins = content.Logins };
     }
 
     /// <summary>Adds the files with the open ports and the certificate.</summary>

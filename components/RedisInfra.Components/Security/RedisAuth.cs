@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Random;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Components;
 
@@ -51,8 +52,13 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     }
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
-    public static Output<string> Generated(ComponentScope scope, string role)
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="role">The role of the password among the component's children.</param>
+    /// <param name="predecessor">The deployment whose password is inherited, if it has one for this role.</param>
+    public static Output<string> Generated(ComponentScope scope, string role, Output<Predecessor>? predecessor = null)
     {
+        var own = new GeneratedPasswordSpec(Key: role);
+        var spec = predecessor?.Apply(known => own with { Predecessor = known }) ?? Output.Create(own);
         var random = new RandomPassword(
             scope.ChildName($"{role}-random"),
             new RandomPasswordArgs
@@ -65,7 +71,7 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
             scope.Child());
         return new GeneratedPassword(
             scope.ChildName($"{role}-password"),
-            new GeneratedPassword.Args(new(Key: role)) { Initial = random.Result, Kubernetes = scope.Kubernetes },
+            new GeneratedPassword.Args(spec) { Initial = random.Result, Kubernetes = scope.Kubernetes },
             scope.Child()).Result;
     }
 

@@ -73,6 +73,8 @@ internal sealed record ServerTls(
                 NextRevision = args.NextRevision == args.Revision ? null : args.NextRevision,
             };
         });
+        if (scope.Predecessor is { } predecessor)
+            spec = Output.Tuple(spec, predecessor).Apply(values => values.Item1 with { Predecessor = values.Item2 });
         var generated = new GeneratedCertificate(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
         var trusted = Output.Tuple(generated.CaCertificate, generated.NextCaCertificate)

@@ -13,6 +13,10 @@ internal sealed record UserPassword(Output<string> Current)
     /// <summary>The Secret from which the password comes; null if it is declared or generated.</summary>
     public RedisSecretKeyArgs? Source { get; private init; }
 
+    /// <summary>The passwords as <see cref="DataImport.Args.OwnPasswords"/> has them, which a preview knows.</summary>
+    public Output<string> Given =>
+        GeneratedRole is null ? Output.Format($"{Current} {Others}") : Output.Format($" {Others}");
+
     private string? GeneratedRole { get; init; }
 
     private bool HasPrevious { get; init; }
@@ -27,14 +31,17 @@ internal sealed record UserPassword(Output<string> Current)
         return password.Accepting((args as RedisComponentArgs)?.PreviousPassword);
     }
 
-    /// <summary>Takes the declared password, reads it from its Secret, or else generates it.</summary>
+    /// <summary>Takes the declared password, reads it from its Secret, or else inherits or generates it.</summary>
     public static UserPassword Declare(
         ComponentScope scope, string role, Input<string>? declared, RedisSecretKeyArgs? source = null)
     {
         if (declared is not null)
             return new(Output.CreateSecret(declared.ToOutput()));
         if (source is null)
-            return new(Output.CreateSecret(RedisAuth.Generated(scope, role))) { GeneratedRole = role };
+        {
+            var generated = RedisAuth.Generated(scope, role, scope.Predecessor);
+            return new(Output.CreateSecret(generated)) { GeneratedRole = role };
+        }
 
         var existing = ExistingPassword.Declare(scope, role, source);
         // Mocks of users' tests return no outputs.

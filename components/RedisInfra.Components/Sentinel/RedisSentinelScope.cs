@@ -52,11 +52,9 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
             WriteServiceTypes = Args.Proxy is { } proxy
                 ? [proxy.WriteService.Type, Args.External?.Type ?? RedisServiceType.ClusterIP]
                 : [],
-            SentinelUsers = Args.SentinelUsers,
             SentinelRoute = TakeoverSteps.RouteOf(
                 this, SentinelName, Labels.SentinelSelector(Name), "sentinel", SentinelDefaults.Port),
             MasterName = MasterName,
-            SentinelPassword = Args.SentinelPassword,
         };
 
     public BackupSource BackupSource => BackupSource.Create(this, BackupTopology.Sentinel, Args, Domain.Apply(HostsIn));

@@ -3,6 +3,7 @@ using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Security;
 using Deployment = Pulumi.Kubernetes.Apps.V1.Deployment;
 using StatefulSet = Pulumi.Kubernetes.Apps.V1.StatefulSet;
 
@@ -106,6 +107,9 @@ internal abstract class ComponentScope(ComponentTarget target)
 
     /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
     public virtual IReadOnlyList<string> Aliases => [];
+
+    /// <summary>The deployment that this component takes over; null if there is none.</summary>
+    public virtual Output<Predecessor>? Predecessor => null;
 
     /// <summary>The children that are declared so far.</summary>
     public List<Resource> Children { get; } = [];

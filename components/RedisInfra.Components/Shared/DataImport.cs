@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Components;
 
@@ -32,15 +33,12 @@ internal sealed class DataImport(string name, DataImport.Args args, CustomResour
         [Input("sentinelPassword"), Secret]
         public Input<string>? SentinelPassword { get; set; }
 
-        /// <summary>For a takeover: the declared passwords of the deployment's default user.</summary>
-        [Input("ownPasswords"), Secret]
-        public InputList<string>? OwnPasswords { get; set; }
-
         /// <summary>
-        /// For a takeover: the password of the deployment's Sentinels, if they have their own password.
+        /// For a takeover: the passwords of the deployment's users, by <see cref="DeclaredLogin.Key"/>. Spaces are
+        /// between them. The first is the current password, which is empty if it is generated.
         /// </summary>
-        [Input("ownSentinelPasswords"), Secret]
-        public InputList<string>? OwnSentinelPasswords { get; set; }
+        [Input("ownPasswords"), Secret]
+        public InputMap<string>? OwnPasswords { get; set; }
 
         public static Args Create<TSpec>(string kind, Output<TSpec> spec) where TSpec : notnull =>
             new(kind, spec.Apply(object (record) => record));

@@ -1,4 +1,3 @@
-using Pulumi;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Services;
 
@@ -23,10 +22,4 @@ internal sealed record TakeoverDestination(
 
     /// <summary>The name of the master in Sentinel; null without Sentinels.</summary>
     public string? MasterName { get; init; }
-
-    /// <summary>The declared password of the Sentinels; null if they have no password of their own.</summary>
-    public Input<string>? SentinelPassword { get; init; }
-
-    /// <summary>The declared users of the Sentinels.</summary>
-    public IReadOnlyList<RedisUserArgs> SentinelUsers { get; init; } = [];
 }

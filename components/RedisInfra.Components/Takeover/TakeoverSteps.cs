@@ -1,6 +1,8 @@
 using Pulumi;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 
@@ -14,6 +16,10 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
 {
     private static readonly Version s_firstRedisWithFieldExpiry = new(7, 4);
     private static readonly Version s_firstValkeyWithFieldExpiry = new(9, 0);
+
+    /// <summary>Clients don't use the Sentinels of a twemproxy pool.</summary>
+    private IEnumerable<(DeclaredLogin Login, UserPassword Password)> Logins =>
+        scope.Credentials.Logins.Where(user => !user.Login.IsAtSentinels || destination.MasterName is not null);
 
     /// <summary>
     /// Declares the check, if a takeover is declared. It waits for all earlier children, and later ones wait for it.
@@ -80,8 +86,9 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
         args.Kubernetes = scope.Kubernetes;
         args.Password = AsSecret(source.Password ?? scope.GivenPassword);
         args.SentinelPassword = AsSecret(source.SentinelPassword);
-        args.OwnPasswords = AsSecretList(scope.GivenPassword, scope.Args.PreviousPassword);
-        args.OwnSentinelPasswords = AsSecretList(destination.SentinelPassword);
+        args.OwnPasswords = new InputMap<string>();
+        foreach (var (login, password) in Logins)
+            args.OwnPasswords.Add(login.Key, Output.CreateSecret(password.Given));
         return args;
     }
 
@@ -143,8 +150,16 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
             .Apply(values => Target(config: values.Item1, image: values.Item2));
         var admission = new NetworkPolicies(scope).DescribeClients(destination.WriteServiceTypes);
         var permissions = ServerUsers.DescribePermissions(scope.Args);
-        return Output.Tuple(target, admission, permissions)
-            .Apply(values => values.Item1 with { Admission = values.Item2, Permissions = values.Item3 });
+        var settings = DeclaredDirective.ValuesOf(server).Apply(directives => directives
+            .Where(directive => ClientSettings.Defaults.ContainsKey(directive.Key))
+            .Append(new(ClientSettings.Policy, server.Args.MaxMemoryPolicy.Word()))
+            .ToDictionary());
+        return Output.Tuple(target, admission, permissions, settings).Apply(values => values.Item1 with
+        {
+            Admission = values.Item2,
+            Permissions = values.Item3,
+            Settings = values.Item4,
+        });
     }
 
     private TakeoverTarget Target(ServerConfigValues config, string image)
@@ -161,23 +176,16 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
             ReplicasPerShard = destination.ReplicasPerShard,
             Memory = config.Budget.Data * destination.Shards,
             Databases = config.DatabasesIn(destination.Topology),
-            Policy = destination.Server.Args.MaxMemoryPolicy.Word(),
             Modules = [.. destination.Server.Args.Modules.Select(module => module.Name)],
             MayHaveOtherTypes = version is null || (!isValkey && version.Major >= 8),
             ExpiresFields = version is null || version >= firstWithFieldExpiry,
             HasOwnCa = args.Tls is { SecretName: null, Issuer: null },
             MasterName = destination.MasterName,
-            Users = [.. args.Users.Select(user => user.Name)],
-            SentinelUsers = [.. destination.SentinelUsers.Select(user => user.Name)],
-            HasDefaultUser = args.HasDefaultUser,
+            Logins = [.. Logins.Select(user => user.Login)],
         };
     }
 
     private static Output<string?> OrNull(Input<string>? text) => Inputs.OrNull(text?.ToOutput());
 
     private static Output<string> AsSecret(Input<string>? password) => Output.CreateSecret(Inputs.Text(password));
-
-    /// <summary>The passwords that aren't null, as a secret list.</summary>
-    private static InputList<string> AsSecretList(params Input<string>?[] passwords) =>
-        Output.CreateSecret(Output.All(passwords.OfType<Input<string>>()));
 }

@@ -32,6 +32,9 @@ public interface ITakeoverSite
     Task<ClientFindings> CheckClientsAsync(
         ServerAccess access, Installation source, CancellationToken cancellationToken);
 
+    /// <summary>Reads the users of the target, with their passwords.</summary>
+    Task<IReadOnlyList<TargetLogin>> ReadLoginsAsync(CancellationToken cancellationToken);
+
     /// <summary>
     /// Routes new connections to the target, and closes the connections to the old proxies. It can be repeated.
     /// </summary>

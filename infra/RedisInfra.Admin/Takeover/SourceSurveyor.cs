@@ -1,6 +1,5 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Servers;
-using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
@@ -57,6 +56,7 @@ public static class SourceSurveyor
             Indexes = Union(survey => survey.Indexes),
             Users = Union(survey => survey.Users),
             Acl = await ReadAclAsync(access, source.Masters[0], cancellationToken),
+            Settings = await ReadSettingsAsync(access, source.Masters[0], cancellationToken),
             Fences = Union(survey => survey.Fences),
             RoundTrip = roundTrips.Max(),
         };
@@ -116,6 +116,21 @@ public static class SourceSurveyor
         static bool IsCustomUser(string user) => user != "default" && !IsInternalUser(user);
     }
 
+    private static async Task<Dictionary<string, string>> ReadSettingsAsync(
+        ServerAccess access, FoundServer master, CancellationToken cancellationToken)
+    {
+        await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
+        var replies = await connection.ExecuteManyAsync(
+            [.. ClientSettings.Defaults.Keys.Select(name => Create("CONFIG", "GET", name))], cancellationToken);
+        var settings = replies.Where(reply => reply.Items.Count == 2)
+            .ToDictionary(reply => reply.Items[0].Text, reply => reply.Items[1].Text);
+
+        // A managed service blocks CONFIG.
+        if (master.Info.Text("maxmemory_policy") is { Length: > 0 } policy)
+            settings[ClientSettings.Policy] = policy;
+        return settings;
+    }
+
     /// <returns>Null if the server blocks one of the commands.</returns>
     private static async Task<SourceAcl?> ReadAclAsync(
         ServerAccess access, FoundServer master, CancellationToken cancellationToken)
@@ -125,7 +140,8 @@ public static class SourceSurveyor
         if (lists.Any(list => list.Items.Count == 0))
             return null;
 
-        var users = AclList.Parse(lists[0]).ToDictionary(user => user.Key, user => CommandRules.Parse(user.Value));
+        var users = AclList.Parse(lists[0]).Where(user => !IsInternalUser(user.Key))
+            .ToDictionary(user => user.Key, user => new SourceUser(user.Value.Split(' ')));
         var categories = lists[1].Items.Select(category => category.Text).ToList();
         var members = await connection.ExecuteManyAsync(
             [.. categories.Select(category => Create("ACL", "CAT", category))], cancellationToken);

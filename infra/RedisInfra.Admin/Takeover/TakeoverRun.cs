@@ -122,6 +122,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             ReadSourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), timeout, cancellationToken);
         var survey = await SourceSurveyor.ReadAsync(access, source, time, cancellationToken);
         var clients = await site.CheckClientsAsync(access, source, cancellationToken);
+        var logins = await site.ReadLoginsAsync(cancellationToken);
+        clients = await new LoginCheck(access, source, survey.Acl).AddToAsync(clients, logins, cancellationToken);
         var switched = clients.Census.LocalAliases.Select(alias => alias.Name).ToList();
         var stop = await _recovery.Shutdown.PlanAsync(access, source, switched, cancellationToken);
         clients = clients with

@@ -85,8 +85,8 @@ internal sealed class InspectCommand(IAnsiConsole console)
     /// <summary>Without a project, the steps are comments, so that the output can be redirected into a file.</summary>
     private static void Write(TextWriter output, string name, Proposal proposal, NewProject? project)
     {
-        var setPasswords = proposal.MissingPasswords.Select(key =>
-            $"Run `redisinfra config set --secret --path redis-infra:redis.{name}.{key}`, and enter the old password.");
+        var setPasswords = proposal.MissingPasswords.Select(key => $"'redis-infra:redis.{name}.{key}'")
+            .Select(path => $"Run `redisinfra config set --secret --path {path}`, and enter the old password.");
         if (project is null)
         {
             WriteSteps("# ", setPasswords);
@@ -125,11 +125,13 @@ internal sealed class InspectCommand(IAnsiConsole console)
         var sentinel = source.Servers.FirstOrDefault(server => server.Watches is not null);
         var survey = await SourceSurveyor.ReadAsync(access, source, TimeProvider.System, cancellationToken);
         var needsNoPassword = await access.IsOpenAsync(source.Masters[0].Location, cancellationToken);
+        var users = source.Ring is null ? new UserProposal(survey.Acl, login.Values) : UserProposal.None;
         return new(request, source, survey)
         {
+            Users = users,
             Services = [.. access.Directory.ServicesOf(source)],
             Pool = await ProposePoolAsync(request, cancellationToken),
-            Secret = login.PasswordSecret,
+            Secret = users.DefaultPassword is { } found ? (found.Secret, found.Key) : login.PasswordSecret,
             PasswordLength = needsNoPassword ? 0 : access.Login!.Password.Length,
             HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, cancellationToken),
         };

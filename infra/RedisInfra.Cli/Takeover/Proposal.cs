@@ -28,6 +28,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     /// <summary>The length of the clients' password; 0 if they need none.</summary>
     public int PasswordLength { get; init; }
 
+    public UserProposal Users { get; init; } = UserProposal.None;
+
     public bool HasOpenSentinels { get; init; }
 
     /// <summary>What becomes of the installation's nutcracker.yml; null if it has none.</summary>
@@ -41,8 +43,10 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     {
         get
         {
-            if (PasswordLength > 0 && Secret is null)
+            if (PasswordLength > 0 && Secret is null && Users.HasDefaultUser)
                 yield return "password";
+            foreach (var setting in Users.MissingPasswords)
+                yield return setting;
             if (Request.User is not null)
                 yield return "takeover.password";
         }
@@ -81,8 +85,6 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return $"Declare these modules: {string.Join(", ", modules)}.";
         if (Survey.OtherTypes.ToList() is [_, ..] types)
             yield return $"Declare the modules for keys of the type {string.Join(", ", types)}.";
-        if (Survey.Users is [_, ..] users)
-            yield return $"Declare the users that clients need, of: {string.Join(", ", users)}.";
         if (Survey.BlockedForSwitch.ToList() is [_, ..] blocked)
             yield return $"It blocks {string.Join(", ", blocked)}, so its writers must be stopped for the switch.";
         foreach (var comment in Pool?.Comments ?? [])
@@ -99,7 +101,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return Setting.Create("masterName", master);
         foreach (var setting in Pool is null ? Servers() : [Pools(Pool)])
             yield return setting;
-        foreach (var setting in Passwords())
+        foreach (var setting in Passwords().Concat(Users.Settings()))
             yield return setting;
         if (Services.Count > 0)
             yield return Setting.Create("serviceAliases", Services);
@@ -131,11 +133,11 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return Setting.Create("replicas", Math.Max(Replicas, 1));
         else if (Topology != BackupTopology.Standalone)
             yield return Setting.Create("replicasPerShard", Replicas);
-        foreach (var setting in SizeAndPolicy())
+        foreach (var setting in Size().Concat(NoticedSettings()))
             yield return setting;
     }
 
-    private IEnumerable<Setting> SizeAndPolicy()
+    private IEnumerable<Setting> Size()
     {
         // Leave room for the largest master's maxmemory, or for 1.5 times its data if that is more.
         var data = Source.Masters.Max(
@@ -146,8 +148,16 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)(files >> 30) + 1));
         yield return new("resources", $"{{ memory: {memory}Mi }}");
         yield return new("storage", $"{{ claims: {{ size: {disk}Gi }} }}");
-        if (Source.Masters[0].Info.Text("maxmemory_policy") is not ("noeviction" or "") and var policy)
+    }
+
+    private IEnumerable<Setting> NoticedSettings()
+    {
+        var changed = ClientSettings.Differences(Survey.Settings, ClientSettings.Defaults)
+            .ToDictionary(setting => setting.Name, setting => setting.Old);
+        if (changed.Remove(ClientSettings.Policy, out var policy))
             yield return Setting.Create("maxMemoryPolicy", policy);
+        if (changed.Count > 0)
+            yield return new("config") { Inner = [.. changed.Select(entry => Setting.Create(entry.Key, entry.Value))] };
     }
 
     private IEnumerable<Setting> Passwords()
@@ -158,16 +168,18 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return Setting.Create("sentinelPassword", "");
         // With --user, the known password is that user's, and says nothing about the length of the clients' password.
         var isShort = PasswordLength < StrongPassword && Request.User is null;
-        if (PasswordLength == 0 || isShort || hasOpenSentinels)
+        if (PasswordLength == 0 || isShort || hasOpenSentinels || Users.HasShortPassword)
             yield return Setting.Create("allowWeakPasswords", true);
     }
 
     private Setting Password()
     {
+        if (!Users.HasDefaultUser)
+            return Setting.Create("defaultUser", false);
         if (PasswordLength == 0)
             return Setting.Create("password", "");
         if (Secret is not { } secret)
             return new("# password", "the old one, as a secret");
-        return new("passwordSecret", $"{{ name: {secret.Name}, key: {secret.Key} }}");
+        return UserProposal.PasswordSecret(secret.Name, secret.Key);
     }
 }

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Takeover;
@@ -14,6 +16,9 @@ internal sealed record SourceLogin(ServerAccess Access, Installation Source)
 
     /// <summary>The Secret that has the CA; null if none is known.</summary>
     public string? TlsSecret { get; init; }
+
+    /// <summary>The values in the pods' Secrets that could be passwords.</summary>
+    public IReadOnlyList<SecretValue> Values { get; init; } = [];
 
     private bool Works => !Source.Problems().Any();
 
@@ -44,7 +49,8 @@ internal sealed record SourceLogin(ServerAccess Access, Installation Source)
             }
         }
 
-        foreach (var candidate in given.WithEachCa(secrets).SelectMany(login => login.WithEachPassword(secrets)))
+        given = given with { Values = [.. SecretValue.AllIn(secrets)] };
+        foreach (var candidate in given.WithEachCa(secrets).SelectMany(login => login.WithEachPassword()))
         {
             var source = candidate.Access == access
                 ? given.Source
@@ -70,21 +76,34 @@ internal sealed record SourceLogin(ServerAccess Access, Installation Source)
     private static bool HasTlsFiles(Dictionary<string, string> secret) =>
         secret.ContainsKey("ca.crt") && secret.ContainsKey("tls.crt") == secret.ContainsKey("tls.key");
 
-    private IEnumerable<SourceLogin> WithEachPassword(Dictionary<string, Dictionary<string, string>> secrets)
+    private IEnumerable<SourceLogin> WithEachPassword()
     {
-        var fromSecrets =
-            from secret in secrets
-            from entry in secret.Value
-            where !entry.Value.Contains('\n')
-            select this with
-            {
-                Access = Access with { Login = new(null, entry.Value) },
-                PasswordSecret = (secret.Key, entry.Key),
-            };
+        var fromSecrets = Values.Select(value => this with
+        {
+            Access = Access with { Login = new(null, value.Text) },
+            PasswordSecret = (value.Secret, value.Key),
+        });
         if (Access.Login is null)
             return fromSecrets.Prepend(this);
 
         // No other password than a given one is tried, but a Secret that has it is still proposed.
         return [fromSecrets.FirstOrDefault(login => login.Access.Login == Access.Login) ?? this];
     }
+}
+
+/// <summary>A value in a Secret.</summary>
+internal sealed record SecretValue(string Secret, string Key, string Text)
+{
+    /// <summary>The value's digest, as ACL LIST shows it for a password.</summary>
+    public string Digest => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)));
+
+    /// <summary>The values that have one line.</summary>
+    public static IEnumerable<SecretValue> AllIn(Dictionary<string, Dictionary<string, string>> secrets) =>
+        from secret in secrets
+        from entry in secret.Value
+        where !entry.Value.Contains('\n')
+        select new SecretValue(secret.Key, entry.Key, entry.Value);
+
+    /// <summary>Hides the value.</summary>
+    public override string ToString() => $"{Secret}/{Key}";
 }

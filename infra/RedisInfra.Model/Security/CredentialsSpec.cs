@@ -21,4 +21,8 @@ public sealed record CredentialsSpec(string Pods, IReadOnlyDictionary<string, st
 /// <summary>A user of the servers or of the Sentinels.</summary>
 /// <param name="Generated">The role of its generated password; null if the password is given.</param>
 /// <param name="HasPrevious">Whether it also has a <c>previousPassword</c>.</param>
-public sealed record DeclaredLogin(string User, bool IsAtSentinels, string? Generated, bool HasPrevious);
+public sealed record DeclaredLogin(string User, bool IsAtSentinels, string? Generated, bool HasPrevious)
+{
+    /// <summary>Tells the login from all others of the deployment.</summary>
+    public string Key => IsAtSentinels ? $"{User} at Sentinels" : User;
+}

@@ -13,4 +13,7 @@ public sealed record GeneratedCertificateSpec(string Name, ImmutableArray<string
 
     /// <summary>A later <see cref="Revision"/>, whose CA is created in advance for applications to trust.</summary>
     public string? NextRevision { get; init; }
+
+    /// <summary>The deployment whose generated CA a new resource takes; null for none.</summary>
+    public Predecessor? Predecessor { get; init; }
 }

@@ -1,14 +1,25 @@
+using System.Security.Cryptography;
+using System.Text;
+
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>The ACL rules of a user that allow or deny commands, without passwords, keys and channels.</summary>
+/// <summary>The ACL rules of a user, without passwords, and without the names of keys and channels.</summary>
 /// <param name="Selectors">The user's own rules, and then the rules of each of its selectors: "+@all -@admin".</param>
 public sealed record CommandRules(IReadOnlyList<string> Selectors)
 {
+    private const int DigestLength = 8;
+
     private static readonly (string Command, string Category)[] s_usualWrites =
     [
         ("set", "string"), ("incr", "string"), ("del", "keyspace"), ("hset", "hash"), ("lpush", "list"),
         ("rpush", "list"), ("sadd", "set"), ("zadd", "sortedset"), ("xadd", "stream"),
     ];
+
+    /// <summary>
+    /// The patterns of keys and channels. Rules may be secret, so all but "~*" and "&amp;*" only have a digest after
+    /// their first character.
+    /// </summary>
+    public IReadOnlyList<string> Patterns { get; init; } = [];
 
     /// <summary>Whether no command is denied, whichever categories it has.</summary>
     internal bool AllowsAll => Selectors.Any(rules => rules.Split(' ')[^1] == "+@all");
@@ -49,8 +60,27 @@ public sealed record CommandRules(IReadOnlyList<string> Selectors)
                 current = selectors[0];
         }
 
-        return new([.. selectors.Select(words => string.Join(' ', words))]);
+        return new([.. selectors.Select(words => string.Join(' ', words))])
+        {
+            Patterns = [.. rules.Split(' ').Select(word => PatternOf(word.Trim('(', ')'))).OfType<string>()],
+        };
     }
+
+    /// <summary>Whether these rules have a pattern that the other rules neither have nor cover with "*".</summary>
+    internal bool HasPatternsBeyond(CommandRules other) =>
+        Patterns.Except(other.Patterns).Any(pattern => !other.Patterns.Contains($"{pattern[0]}*"));
+
+    private static string? PatternOf(string rule) => rule switch
+    {
+        "~*" or "allkeys" => "~*",
+        "&*" or "allchannels" => "&*",
+        ['~' or '%', ..] => $"~{Digest(rule)}",
+        ['&', ..] => $"&{Digest(rule)}",
+        _ => null,
+    };
+
+    private static string Digest(string rule) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(rule)))[..DigestLength];
 
     /// <summary>In each selector, the last rule that matches the command decides.</summary>
     /// <param name="command">"get" or "config|get", in lower case.</param>

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Security;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A declared takeover, without its passwords. The arguments of the components describe each part.</summary>
@@ -57,6 +59,9 @@ public sealed record TakeoverRequest(string Namespace)
 
     /// <summary>The deployment that gets the keys.</summary>
     public TakeoverTarget Target { get; set; } = new();
+
+    /// <summary>The source, if it is a deployment of RedisInfra.</summary>
+    public Predecessor? Predecessor => Deployment is null ? null : new(Namespace, Deployment);
 
     /// <summary>The source in messages. Two requests with the same text mean the same source.</summary>
     public string Source => Pool is null ? Servers : $"{Servers}, pool {Pool}";

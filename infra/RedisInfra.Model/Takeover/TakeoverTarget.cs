@@ -1,4 +1,6 @@
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Model.Security;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover;
 
@@ -23,8 +25,8 @@ public sealed record TakeoverTarget
     /// <summary>The number of the deployment's databases.</summary>
     public int Databases { get; set; } = 1;
 
-    /// <summary>The deployment's maxmemory-policy.</summary>
-    public string Policy { get; set; } = "noeviction";
+    /// <summary>The declared values of the <see cref="Planning.ClientSettings"/>.</summary>
+    public IReadOnlyDictionary<string, string> Settings { get; set; } = new Dictionary<string, string>();
 
     /// <summary>The declared modules, by their names or paths.</summary>
     public string[] Modules { get; set; } = [];
@@ -41,18 +43,16 @@ public sealed record TakeoverTarget
     /// <summary>The name of the deployment's master in Sentinel; null for other topologies.</summary>
     public string? MasterName { get; set; }
 
-    /// <summary>The names of the deployment's declared users.</summary>
-    public IReadOnlyList<string> Users { get; set; } = [];
-
-    /// <summary>The names of the declared users of the deployment's Sentinels.</summary>
-    public IReadOnlyList<string> SentinelUsers { get; set; } = [];
-
-    /// <summary>Whether clients can sign in as the default user.</summary>
-    public bool HasDefaultUser { get; set; } = true;
+    /// <summary>The users that can sign in at the servers and at the Sentinels.</summary>
+    public IReadOnlyList<DeclaredLogin> Logins { get; set; } =
+        [new(ClientConnection.DefaultUser, IsAtSentinels: false, Generated: null, HasPrevious: false)];
 
     /// <summary>The commands that each user may run at the servers. A user without an entry isn't checked.</summary>
     public IReadOnlyDictionary<string, CommandRules> Permissions { get; set; } = new Dictionary<string, CommandRules>();
 
     /// <summary>Who may connect; null if the deployment has no NetworkPolicy.</summary>
     public ClientAdmission? Admission { get; set; }
+
+    internal bool HasUser(string user, bool isAtSentinels = false) =>
+        Logins.Any(login => login.User == user && login.IsAtSentinels == isAtSentinels);
 }

@@ -101,6 +101,8 @@ internal sealed class GeneratedCertificateResource(
     {
         if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
             change = change with { OldOutputs = CertificateCopy.Read(copy, change.Inputs.Kubernetes) };
+        else if (change.IsNew && await FindInheritedAsync(change.Inputs, cancellationToken) is { } inherited)
+            change = change with { OldOutputs = inherited };
         await PreviewAsync(change, cancellationToken);
         var inputs = change.Inputs;
         var old = change.OldOutputs;
@@ -145,6 +147,20 @@ internal sealed class GeneratedCertificateResource(
         Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         inputs.KubernetesOrNull is { } settings
             ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
+
+    /// <summary>The outputs of the predecessor, whose CA then counts as the CA of the declared revision.</summary>
+    private async Task<PropertyBag?> FindInheritedAsync(
+        Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Spec.Predecessor is not { } predecessor)
+            return null;
+        var inherited = await copies.OpenInheritedAsync(inputs.Kubernetes, predecessor, cancellationToken);
+        if (await inherited.FindCertificateAsync(cancellationToken) is not { } copy)
+            return null;
+
+        var outputs = CertificateCopy.Read(copy, inputs.Kubernetes.For(predecessor)).Remove(CertificateCopy.Revision);
+        return inputs.Spec.Revision is { } revision ? outputs.Add(CertificateCopy.Revision, new(revision)) : outputs;
+    }
 
     /// <summary>The current or the next CA, if it was created for this revision; otherwise null.</summary>
     private static KeyPair? FindCa(Change<Inputs<GeneratedCertificateSpec>> change, string? revision)

@@ -8,8 +8,8 @@ namespace RedisInfra.Provider.Security;
 
 /// <summary>
 /// redisinfra:index:GeneratedPassword: uses the input "initial" as the password, unless the deployment's Secret has a
-/// copy of an earlier password. From then on the password in the Pulumi state counts, and an update restores the copy
-/// if it differs.
+/// copy of an earlier password, or a predecessor has one. From then on the password in the Pulumi state counts, and an
+/// update restores the copy if it differs.
 /// </summary>
 internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
     : Resource<Components.GeneratedPassword, GeneratedPasswordSpec>
@@ -39,6 +39,8 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
         var password = change.OldOutputs.Text(ResultName) ?? await copies.FindAsync(settings, key, cancellationToken);
         if (change.IsNew && password is not null)
             await log.InfoAsync(change.Urn, "keeps the password that the deployment has already");
+        var inherited = await copies.OpenInheritedAsync(settings, change.Inputs.Spec.Predecessor, cancellationToken);
+        password ??= await inherited.FindPasswordAsync(key, cancellationToken);
         password ??= change.Inputs.Require<string>(nameof(Components.GeneratedPassword.Args.Initial));
         await copies.KeepAsync(settings, key, password, cancellationToken);
         change.Outputs[ResultName] = new PropertyValue(password).WithSecret(true);

@@ -1,5 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -27,6 +28,10 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
             async () => values = await ReadAsync(settings, cancellationToken));
         return values.GetValueOrDefault(key);
     }
+
+    public async Task<InheritedValues> OpenInheritedAsync(
+        KubernetesSettings settings, Predecessor? predecessor, CancellationToken cancellationToken) =>
+        new(await environment.OpenKubernetes(settings, cancellationToken), settings, predecessor);
 
     public Task KeepAsync(KubernetesSettings settings, string key, string value, CancellationToken cancellationToken) =>
         SetAsync(settings, key, value, cancellationToken);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Security;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -69,4 +70,8 @@ internal sealed record KubernetesSettings(
     /// </summary>
     public KubernetesSettings WithTlsOf(KubernetesSettings? before) =>
         this with { CaSecret = before?.CaSecret ?? CaSecret };
+
+    /// <summary>The same Kubernetes cluster, with the namespace and the name of a predecessor.</summary>
+    public KubernetesSettings For(Predecessor predecessor) =>
+        this with { Namespace = predecessor.Namespace, Deployment = predecessor.Name };
 }

@@ -24,6 +24,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
 
     private readonly AliasServices _aliases = new(client, inputs.Kubernetes, inputs.Routes);
     private readonly OldWorkloads _workloads = new(client, inputs.Request.Namespace, time);
+    private readonly TargetCredentials _credentials = new(client, inputs);
 
     /// <summary>
     /// The record's Secret as this run last read or wrote it; null if it didn't exist. Writes send its resourceVersion,
@@ -106,9 +107,9 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
     {
         var poolPorts = ServerSeeds.PoolPortsOf(Request);
         var aliases = await _aliases.ReadAsync(IsTls, poolPorts, cancellationToken);
-        var found = new ClientRules(Request, source, access.Directory, aliases).Check(
-            await KnowsPasswordsAsync(access, source, cancellationToken),
-            IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls)));
+        var usesTls = IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls));
+        var needsOtherCa = usesTls && await _credentials.HasOtherCaAsync(cancellationToken);
+        var found = new ClientRules(Request, source, access.Directory, aliases).Check(needsOtherCa);
         List<Diagnostic> refusals = [.. found.Refusals];
         foreach (var alias in aliases.Where(alias => alias.IsForeign && found.Refusals.Count == 0))
         {
@@ -127,6 +128,9 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         var census = await client.CensusAsync(access.Directory, aliases, Request.Target.Admission, cancellationToken);
         return found with { Refusals = refusals, PoolPorts = poolPorts, Census = census };
     });
+
+    public Task<IReadOnlyList<TargetLogin>> ReadLoginsAsync(CancellationToken cancellationToken) =>
+        CallApiAsync(() => _credentials.ReadLoginsAsync(cancellationToken));
 
     public async Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
@@ -243,36 +247,6 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         if (Request.TlsSecret is { } secret)
             return TlsSettings.FromSecret(await client.SecretAsync(Request.Namespace, secret, cancellationToken));
         return Request.Tls ? new TlsSettings() : null;
-    }
-
-    /// <summary>Whether the deployment accepts the passwords that clients use for the source.</summary>
-    private async Task<bool> KnowsPasswordsAsync(
-        ServerAccess access, Installation source, CancellationToken cancellationToken)
-    {
-        var password = await FindClientPasswordAsync(access, cancellationToken);
-        if (!await AcceptsAsync(inputs.OwnPasswords, source.Masters[0], password))
-            return false;
-
-        var sentinel = source.Servers.FirstOrDefault(server => server.Watches is not null);
-        if (Request.Target.MasterName is null || sentinel is null)
-            return true;
-        return await AcceptsAsync(inputs.OwnSentinelPasswords, sentinel, access.SentinelLogin?.Password ?? password);
-
-        // A password that isn't known counts as accepted.
-        async Task<bool> AcceptsAsync(IReadOnlyList<string> declared, FoundServer server, string? oldPassword)
-        {
-            var used = await access.IsOpenAsync(server.Location, cancellationToken) ? "" : oldPassword;
-            return used is null || declared.Contains(used);
-        }
-    }
-
-    /// <summary>Null if the clients' password isn't known, as when another user reads the source.</summary>
-    private async Task<string?> FindClientPasswordAsync(ServerAccess access, CancellationToken cancellationToken)
-    {
-        if (Request.Deployment is not { } name)
-            return Request.User is null ? access.Login?.Password : null;
-        var secret = await client.GetAsync("v1", "Secret", Request.Namespace, $"{name}-auth", cancellationToken);
-        return secret?.SecretTexts().ToDictionary().GetValueOrDefault("password");
     }
 
     private PodConnector Tunnels(PodDirectory directory) => new(client, directory.Namespace);

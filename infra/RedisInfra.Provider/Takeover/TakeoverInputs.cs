@@ -2,6 +2,7 @@ using Pulumi;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Components;
 using RedisInfra.Contract.Errors;
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
@@ -24,14 +25,9 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     /// <summary>The password of the source's Sentinels; null or empty for none.</summary>
     public string? SentinelPassword => inputs.Find<string>(nameof(DataImport.Args.SentinelPassword));
 
-    /// <summary>The declared passwords of the deployment's default user.</summary>
-    public IReadOnlyList<string> OwnPasswords => inputs.Find<string[]>(nameof(DataImport.Args.OwnPasswords)) ?? [];
-
-    /// <summary>The passwords of the deployment's Sentinels. By default, they are its servers' passwords.</summary>
-    public IReadOnlyList<string> OwnSentinelPasswords =>
-        inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] declared
-            ? declared
-            : OwnPasswords;
+    /// <summary>The passwords of a user, beginning with the current one. That is empty if it is generated.</summary>
+    public string[] PasswordsOf(DeclaredLogin login) =>
+        inputs.Require<Dictionary<string, string>>(nameof(DataImport.Args.OwnPasswords))[login.Key].Split(' ');
 
     /// <summary>Does a part of the takeover.</summary>
     /// <param name="urn">The resource that gets the messages; null to report nothing.</param>

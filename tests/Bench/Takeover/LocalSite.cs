@@ -25,6 +25,9 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     /// <summary>Whether new connections of clients go to the target.</summary>
     public bool IsSwitched { get; private set; }
 
+    /// <summary>The users of the target.</summary>
+    public IReadOnlyList<TargetLogin> Logins { get; set; } = [];
+
     /// <summary>Called before each change.</summary>
     public Func<TakeoverRecord?, Task> Changing { get; set; } = _ => Task.CompletedTask;
 
@@ -49,6 +52,9 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     /// <inheritdoc/>
     public Task<ClientFindings> CheckClientsAsync(ServerAccess access, Installation source, CancellationToken token) =>
         Task.FromResult(ClientFindings.None);
+
+    /// <inheritdoc/>
+    public Task<IReadOnlyList<TargetLogin>> ReadLoginsAsync(CancellationToken token) => Task.FromResult(Logins);
 
     /// <inheritdoc/>
     public async Task SwitchAsync(TakeoverRecord record, CancellationToken token)

@@ -5,6 +5,7 @@ using System.Text;
 using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;
@@ -54,7 +55,7 @@ public sealed class ClientPreviewTests : TakeoverFixture
         await using var desired = await StartAsync(Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         scene.Request.AllowClientChanges = false;
-        scene.Request.Target.Users = ["app"];
+        scene.Request.Target.Logins = [LoginOf("default"), LoginOf("app")];
         scene.Request.Target.Permissions = PermissionsOf("app", "+@read");
         await old.SendAsync(0, "ACL SETUSER app on >secret ~* +@string");
         using var writer = await ConnectAsync(s_application, old[0], "AUTH app secret", "INCR a");
@@ -64,6 +65,49 @@ public sealed class ClientPreviewTests : TakeoverFixture
 
         Assert.EndsWith(
             ": 127.0.0.9 can't run INCR with the rules of the user app.", Assert.Single(plan.Refusals).Text);
+    }
+
+    [Theory]
+    [InlineData("on >old", "old", "")]
+    [InlineData("on >old", "new old", "")]
+    [InlineData("off >old", "new", "")]
+    [InlineData("on >old", "new", "another password for the user app")]
+    [InlineData("on >old", "", "another password for the user app")]
+    [InlineData("on nopass", "new", "another password for the user app")]
+    public async Task Plan_ADeclaredUser_IsRefusedUnlessTheSourceAcceptsItsPassword(
+        string rules, string passwords, string refusal)
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        scene.Request.AllowClientChanges = false;
+        scene.Site.Logins = [new(LoginOf("app"), passwords.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
+        await old.SendAsync(0, $"ACL SETUSER app {rules}");
+
+        var plan = await PlanAsync(scene);
+
+        Assert.Equal(refusal == "", plan.Refusals.Count == 0);
+        Assert.Contains(refusal, string.Concat(plan.Refusals));
+    }
+
+    [Fact]
+    public async Task Plan_WiderRulesAndOtherSettings_AreNamed()
+    {
+        await using var old = await StartAsync(Standalone);
+        await using var desired = await StartAsync(Standalone);
+        using var scene = new TakeoverScene(old, desired, Token);
+        var target = scene.Request.Target;
+        await old.SendAsync(0, "ACL SETUSER app on >secret ~app:* +@read");
+        await old.SendAsync(0, "CONFIG SET notify-keyspace-events Ex");
+
+        target.Permissions = PermissionsOf("app", "~* +@read +del");
+        var different = string.Concat((await PlanAsync(scene)).Warnings);
+        target.Permissions = PermissionsOf("app", "~app:* +@read");
+        target.Settings = new Dictionary<string, string> { ["notify-keyspace-events"] = "'Ex'" };
+        var same = string.Concat((await PlanAsync(scene)).Warnings);
+
+        Assert.Matches("notify-keyspace-events \"xE\".*may now run DEL.*new patterns of keys", different);
+        Assert.DoesNotMatch("notify|wider", same);
     }
 
     [Fact]
@@ -89,6 +133,9 @@ public sealed class ClientPreviewTests : TakeoverFixture
         .SelectMany(network => network.GetIPProperties().UnicastAddresses, (_, unicast) => unicast.Address)
         .Where(address => address.AddressFamily == AddressFamily.InterNetwork)
         .FirstOrDefault(address => !IPAddress.IsLoopback(address), IPAddress.Loopback);
+
+    private static DeclaredLogin LoginOf(string user) =>
+        new(user, IsAtSentinels: false, Generated: null, HasPrevious: false);
 
     private static Dictionary<string, CommandRules> PermissionsOf(string user, string rules) =>
         new() { [user] = CommandRules.Parse(rules) };

@@ -109,7 +109,7 @@ public class ClientReportTests
 
         Refuses(new() { AtMaster = [app] }, "shop/web-1 can't sign in as app");
         Refuses(new() { AtSentinel = [app] }, "sentinelUsers");
-        Refuses(new() { Target = { HasDefaultUser = false } }, "defaultUser");
+        Refuses(new() { Target = { Logins = [] } }, "defaultUser");
     }
 
     [Fact]

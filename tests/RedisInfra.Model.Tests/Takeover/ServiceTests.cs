@@ -157,10 +157,10 @@ public class ServiceTests
             new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
             [new("shop", "other", other, IsForeign: true, Plan(other!))]);
 
-        var found = rules.Check(knowsPassword: false, isTls: false);
+        var found = rules.Check(needsOtherCa: false);
 
         Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Text);
-        Assert.Contains("another password", Assert.Single(found.Changes));
+        Assert.Empty(found.Changes);
         Assert.Contains("the Service old isn't in serviceAliases", Assert.Single(found.Notes));
     }
 

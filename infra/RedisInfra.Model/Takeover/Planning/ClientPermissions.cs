@@ -33,6 +33,22 @@ internal sealed class ClientPermissions(TakeoverRequest request, Installation so
             else
                 CheckCommands(user, command => acl.Loses(user, command, rules), report);
         }
+
+        if (acl is not null)
+            report.Warnings.AddRange(FindWiderRules(acl));
+    }
+
+    private IEnumerable<string> FindWiderRules(SourceAcl acl)
+    {
+        foreach (var (user, rules) in Target.Permissions.OrderBy(user => user.Key, StringComparer.Ordinal))
+        {
+            if (acl.Users.GetValueOrDefault(user) is not { IsEnabled: true } old)
+                continue;
+            if (acl.Gains(old, rules).Select(Format).Order(StringComparer.Ordinal).ToList() is [_, ..] commands)
+                yield return $"the rules of the user {user} are wider: it may now run {Amounts.List(commands)}";
+            if (rules.HasPatternsBeyond(old.Commands))
+                yield return $"the rules of the user {user} are wider: it has new patterns of keys or channels";
+        }
     }
 
     private void CheckUsers(ClientReport report)
@@ -68,10 +84,10 @@ internal sealed class ClientPermissions(TakeoverRequest request, Installation so
         if (user == "")
             return null;
         if (user == DefaultUser)
-            return Target.HasDefaultUser ? null : "defaultUser";
+            return Target.HasUser(user) ? null : "defaultUser";
         if (server.Watches is null)
-            return Target.Users.Contains(user) ? null : "users";
-        return Target.MasterName is null || Target.SentinelUsers.Contains(user) ? null : "sentinelUsers";
+            return Target.HasUser(user) ? null : "users";
+        return Target.MasterName is null || Target.HasUser(user, isAtSentinels: true) ? null : "sentinelUsers";
     }
 
     private void CheckCommands(string user, Func<string, bool> isLost, ClientReport report)

@@ -17,18 +17,15 @@ public sealed record ClientRules(
 
     private IEnumerable<ServiceInfo> SwitchedServices => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
 
-    /// <param name="knowsPassword">Whether the deployment accepts the passwords of the source's clients.</param>
-    /// <param name="isTls">Whether the source uses TLS.</param>
-    public ClientFindings Check(bool knowsPassword, bool isTls)
+    /// <param name="needsOtherCa">Whether clients use TLS, and wouldn't trust the deployment's certificate.</param>
+    public ClientFindings Check(bool needsOtherCa)
     {
         var existing = Aliases.Where(alias => alias.Service is not null).ToList();
         List<string> changes = [.. existing.SelectMany(alias => alias.Plan.Changes)];
         if (existing.Count == 0)
             changes.Add("they must use a new address, unless you name their Service in serviceAliases");
-        if (!knowsPassword)
-            changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
-        if (isTls && Request.Target.HasOwnCa)
-            changes.Add("they must trust a new CA, unless you set tls.secretName or tls.issuer");
+        if (needsOtherCa)
+            changes.Add("they must trust a new CA, unless tls is declared with the CA of the source");
 
         return new([.. Refusals(existing)], changes, [.. Notes()])
         {

@@ -46,6 +46,9 @@ public sealed record SourceSurvey
     /// <summary>What the users may run; null if the source doesn't show that.</summary>
     public SourceAcl? Acl { get; init; }
 
+    /// <summary>The <see cref="ClientSettings"/> of the first master, as far as it shows them.</summary>
+    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The fences that takeovers have set.</summary>
     public IReadOnlyList<WriteFence> Fences { get; init; } = [];
 
@@ -57,24 +60,4 @@ public sealed record SourceSurvey
 
     private bool IsNeeded(OfficialModule module) =>
         module == OfficialModule.Search ? Indexes.Count > 0 : module.KeyTypes.Intersect(ModuleTypes).Any();
-}
-
-/// <summary>The ACL permissions at a master of the source.</summary>
-/// <param name="Users">The rules of each user, from ACL LIST.</param>
-/// <param name="Categories">The categories of each command in lower case, from ACL CAT.</param>
-public sealed record SourceAcl(IReadOnlyDictionary<string, CommandRules> Users, ILookup<string, string> Categories)
-{
-    /// <summary>Whether a user may run a command now, but not with its new rules.</summary>
-    internal bool Loses(string user, string command, CommandRules newRules)
-    {
-        var name = command.ToLowerInvariant();
-        // These need no permission, and "null" stands for no command.
-        if (name is "auth" or "hello" or "quit" or "reset" or "null")
-            return false;
-
-        // Redis 6.2 only has categories for whole commands.
-        var categories = Categories[Categories.Contains(name) ? name : name.Split('|')[0]];
-        var isAllowedNow = Users.TryGetValue(user, out var oldRules) && oldRules.Allows(name, categories);
-        return isAllowedNow && !newRules.Allows(name, categories);
-    }
 }

@@ -141,10 +141,10 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 
     private IEnumerable<string> Warnings()
     {
-        if (survey.Users.Except(Target.Users).ToList() is [_, ..] users)
+        if (survey.Users.Where(user => !Target.HasUser(user)).ToList() is [_, ..] users)
             yield return $"the source has the users {string.Join(", ", users)}. Declare those that clients use";
-        if (source.Masters[0].Info.Text("maxmemory_policy") is { Length: > 0 } policy && policy != Target.Policy)
-            yield return $"the source has the maxmemory-policy {policy}, and this deployment has {Target.Policy}";
+        foreach (var (name, old, declared) in ClientSettings.Differences(survey.Settings, Target.Settings))
+            yield return $"the source has {name} \"{old}\", and this deployment has \"{declared}\"";
         if (IsLive && Pause > request.MaxPause && LastRound <= request.CopyTime)
             yield return "writers may wait longer than maxPause. Run up closer to the Kubernetes cluster to avoid that";
         foreach (var server in source.Unreachable)
