@@ -42,13 +42,14 @@ public sealed class RedisCluster : RedisComponent
 
         var members = ClusterWorkloads.Declare(scope);
         var serving = DeclareTopologyAndService(scope, members, restore);
-        var lastStep = takeover.DeclareImportAndAliases(serving)[0];
+        var lastStep = takeover.DeclareImport(serving)[0];
         backups?.DeclareCronJobs();
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
         var monitored = MonitoringSpec.Members(scope, args, pods, isCluster: true);
         MonitoringWatch.Declare(scope, args.Monitoring, monitored, members.Rollout);
 
         SetOutputs(scope, users, external, lastStep);
+        takeover.DeclareAliases();
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }

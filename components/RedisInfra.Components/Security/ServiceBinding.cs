@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -87,8 +88,11 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
         foreach (var (key, value) in ExtraKeys)
             data.Add(key, value);
         var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
+        var annotations = scope.Args.BindingAnnotations;
+        if (scope.Args.KeepServices)
+            annotations = annotations.Apply(declared => declared.SetItem(ApplicationSecrets.KeepsServices, "true"));
         var secret = PodFiles.DeclareMutable(
-            scope, Role, spec, Output.CreateSecret(data.ToOutput()), scope.Args.BindingAnnotations,
+            scope, Role, spec, Output.CreateSecret(data.ToOutput()), annotations,
             [scope.Credentials.Secret, .. served]);
         return secret.Urn.Apply(_ => name);
     }

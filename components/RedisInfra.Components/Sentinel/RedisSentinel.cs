@@ -46,12 +46,13 @@ public sealed class RedisSentinel : RedisComponent
         var filled = restore?.DeclareImport(topology) ?? topology;
         var sentinelService = SentinelServices.Sentinels(scope, filled);
         var proxyServices = SentinelProxies.Declare(scope, account, filled);
-        var lastSteps = takeover.DeclareImportAndAliases([sentinelService, .. proxyServices]);
+        var lastSteps = takeover.DeclareImport([sentinelService, .. proxyServices]);
         backups?.DeclareCronJobs();
         SentinelMonitoring.Declare(scope, topology);
 
         PublishBindings(scope, users, lastSteps);
         SetOutputs(scope, users.Members.Auth, external);
+        takeover.DeclareAliases();
         if (scope.Args.Proxy is not null)
             Rollout.DeclareForProxies(scope, scope.ProxySelector);
         ClusterChecks.DeclareLast(scope);

@@ -41,16 +41,17 @@ public abstract class RedisTopologyArgs : RedisComponentArgs
     /// <summary>
     /// The names of additional Services that lead to this deployment. A takeover points existing Services with these
     /// names at this deployment, and missing Services are created. A Service in another namespace is a DNS alias.
+    /// The name of a deployment that was taken over also keeps its Secrets for applications.
     /// </summary>
     /// <value>name or namespace/name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public List<string> ServiceAliases { get; set; } = [];
 
     /// <summary>
-    /// Set this when another deployment takes over this deployment and its Services for clients. Updates then no longer
-    /// change these Services, and the Services stay when this deployment is removed.
+    /// Set this before another deployment takes over this deployment and its Services for clients. Updates then no
+    /// longer change these Services, and the Services stay when this deployment is removed.
     /// </summary>
     /// <value>false unless set.</value>
-    [OnChange(ChangeKind.Nothing)]
+    [OnChange(ChangeKind.Live)]
     public bool KeepServices { get; set; }
 }

@@ -111,6 +111,9 @@ internal abstract class ComponentScope(ComponentTarget target)
     /// <summary>The deployment that this component takes over; null if there is none.</summary>
     public virtual Output<Predecessor>? Predecessor => null;
 
+    /// <summary>The Secrets for applications that are declared so far.</summary>
+    public List<(string Role, InputMap<string> Files, Resource Secret)> ApplicationSecrets { get; } = [];
+
     /// <summary>The children that are declared so far.</summary>
     public List<Resource> Children { get; } = [];
 

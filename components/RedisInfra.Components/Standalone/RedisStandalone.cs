@@ -43,12 +43,13 @@ public sealed class RedisStandalone : RedisComponent
         var server = RedisStandaloneWorkloads.Declare(scope);
         var filled = restore is null ? server : RedisStandaloneServices.DeclareRestore(scope, restore, server);
         var service = RedisStandaloneServices.Client(scope, filled);
-        var lastSteps = takeover.DeclareImportAndAliases(service);
+        var lastSteps = takeover.DeclareImport(service);
         backups?.DeclareCronJobs();
         DeclareMonitoring(scope, server);
 
         var bindings = ServiceBinding.Create(users, scope.Name, scope.Credentials.Port);
         Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
+        takeover.DeclareAliases();
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }

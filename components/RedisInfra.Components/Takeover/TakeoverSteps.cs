@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Security;
@@ -57,17 +58,18 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
         return new AliasRoute(service, selector, [.. ports], podPort);
     }
 
-    /// <summary>Declares the takeover and the aliases, after all children that are declared so far.</summary>
-    /// <param name="lastSteps">
-    /// The last resources of the component before the takeover and the aliases are added.
-    /// </param>
-    /// <returns>The last resources of the component, including the takeover and the aliases.</returns>
-    public Resource[] DeclareImportAndAliases(params Resource[] lastSteps)
+    /// <summary>Declares the takeover, after all children that are declared so far.</summary>
+    /// <param name="lastSteps">The last resources of the component without the takeover.</param>
+    /// <returns>The last resources of the component with the takeover.</returns>
+    public Resource[] DeclareImport(params Resource[] lastSteps) => scope.Args.Takeover is { } source
+        ? [new DataImport(scope.ChildName("takeover"), ImportArgs(source), scope.ChildAfterAll())]
+        : lastSteps;
+
+    /// <summary>Declares the aliases. They follow the binding Secrets, and so the takeover.</summary>
+    public void DeclareAliases()
     {
-        if (scope.Args.Takeover is { } source)
-            lastSteps = [new DataImport(scope.ChildName("takeover"), ImportArgs(source), scope.ChildAfterAll())];
         if (scope.Aliases.Count == 0)
-            return lastSteps;
+            return;
 
         // A rehearsal switches nothing, and an alias in another namespace is only a DNS name without endpoints.
         var isRehearsal = scope.Args.Takeover is { Rehearse: true };
@@ -75,8 +77,15 @@ internal sealed class TakeoverSteps(TopologyScope scope, TakeoverDestination des
             scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
 
         var routes = Routes().Apply(declared => declared with { AllowDataLoss = scope.AllowDataLoss });
-        var args = new SpecArgs<AliasRoutes>(routes) { Kubernetes = scope.Kubernetes };
-        return [new Aliases(scope.ChildName("aliases"), args, scope.Child(lastSteps))];
+        var secrets = scope.ApplicationSecrets;
+        var values = Output.All(secrets.Select(secret => secret.Files.Apply(
+            files => files.ToDictionary(file => $"{secret.Role}/{file.Key}", file => file.Value))));
+        var args = new Aliases.Args(routes)
+        {
+            Kubernetes = scope.Kubernetes,
+            Secrets = Output.CreateSecret(values.Apply(all => all.SelectMany(files => files).ToImmutableDictionary())),
+        };
+        _ = new Aliases(scope.ChildName("aliases"), args, scope.Child([.. secrets.Select(secret => secret.Secret)]));
     }
 
     private DataImport.Args ImportArgs(RedisTakeoverArgs source)

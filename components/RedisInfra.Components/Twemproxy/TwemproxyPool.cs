@@ -46,11 +46,12 @@ public sealed class TwemproxyPool : RedisComponent
         var rings = PoolShards.Declare(scope, auth, restores, neededByPods: [shardNames, account]);
         // The shards tell a proxy which ring to use, and a proxy is only ready when it reaches one of the shards.
         var proxies = new TwemproxyDeployment(scope, dependsOn: [account, .. rings]);
-        var lastStep = takeover.DeclareImportAndAliases(proxies.Service)[0];
+        var lastStep = takeover.DeclareImport(proxies.Service)[0];
         backups?.DeclareCronJobs();
         ProxyMonitoring.Declare(scope, proxies.Proxies);
 
         SetOutputs(scope, auth, lastStep);
+        takeover.DeclareAliases();
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();

@@ -40,8 +40,8 @@ public interface ITakeoverSite
     /// </summary>
     Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
-    /// <summary>Reads the Services that the switch will change, so that a rollback can restore them.</summary>
-    Task<IReadOnlyList<OldService>> ReadServicesAsync(CancellationToken cancellationToken);
+    /// <summary>Adds the Services and Secrets that the switch will change, for a rollback.</summary>
+    Task<TakeoverRecord> AddOldObjectsAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
     /// <summary>Finds the switched Services that no longer lead to the target.</summary>
     Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(TakeoverRecord record, CancellationToken cancellationToken);

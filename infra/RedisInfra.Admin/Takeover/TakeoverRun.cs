@@ -256,11 +256,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         var servers = await oldServers.ReadAsync(currentSource, cancellationToken);
         if (!isLive)
             servers = [.. servers.Select(server => server with { Settings = null })];
-        record = record with
-        {
-            Old = record.IncludeStillFenced(servers),
-            Services = await site.ReadServicesAsync(cancellationToken),
-        };
+        record = record with { Old = record.IncludeStillFenced(servers) };
+        record = await site.AddOldObjectsAsync(record, cancellationToken);
         var writeStop = new TakeoverSwitch(site, request, oldServers, copy, time);
         try
         {

@@ -50,7 +50,8 @@ public static class TakeoverErrors
         "RI8012",
         Text: "A takeover has fenced these servers, so they refuse writes, and can't be changed or taken over again.",
         Cause: "The target of that takeover may have newer keys.",
-        Remedy: "Finish that takeover, and use its target instead of these servers.");
+        Remedy: "Don't lift the fence yourself. The status of that target names the next step, and `up` completes an "
+            + "interrupted takeover.");
 
     public static readonly DiagnosticDescriptor OtherSource = new(
         "RI8013",

@@ -25,6 +25,10 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
 
     public static DeploymentHealth Evaluate(Declaration declaration, Observation observation)
     {
+        // All other findings would be consequences of the takeover, which nobody should repair.
+        if (SuccessorRules.FindReplacement(declaration, observation) is { } replaced)
+            return new([replaced]);
+
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
         var restores = observation.UnfinishedRestores.Select(
             restore => new Finding(HealthLevel.Failing, RestoreSecret.Unfinished(restore.Name, restore.Summary)));

@@ -41,7 +41,10 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     public IReadOnlyList<OldWorkload> Workloads { get; set; } = [];
 
     /// <summary>The switched Services, as they were before.</summary>
-    public IReadOnlyList<OldService> Services { get; set; } = [];
+    public IReadOnlyList<OldObject> Services { get; set; } = [];
+
+    /// <summary>The Secrets of a predecessor that the target keeps, as they were before.</summary>
+    public IReadOnlyList<OldObject> Secrets { get; set; } = [];
 
     /// <summary>The number of the source's keys without an expiry time, at the switch.</summary>
     public long PersistentKeys { get; set; }

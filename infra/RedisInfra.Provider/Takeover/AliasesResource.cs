@@ -11,9 +11,10 @@ using Alias = RedisInfra.Model.Takeover.Services.Alias;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>
-/// redisinfra:index:Aliases: manages the Services that give a deployment additional names. It leaves a Service of
-/// another owner alone: only a takeover changes such a Service. One of our Services that leads to other servers is
-/// only switched back with consent, because these servers may have writes.
+/// redisinfra:index:Aliases: manages the Services that give a deployment additional names, and the Secrets that
+/// predecessors with these names have left. It leaves a Service of another owner alone: only a takeover changes such a
+/// Service. One of our Services that leads to other servers is only switched back with consent, because these servers
+/// may have writes.
 /// </summary>
 internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Aliases, AliasRoutes>
@@ -24,7 +25,9 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var aliases = await ServicesOf(client, inputs).ReadAsync(isTls: null, cancellationToken);
         await log.DriftAsync(request.Urn, Foreign(inputs, aliases));
-        return aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate);
+        var kept = await SecretsOf(client, inputs).ListAsync(inputs.Spec.ServiceNames, cancellationToken);
+        return aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate)
+            || kept.Any(secret => secret.IsOutdated(OwnSecretsIn(inputs)));
     }
 
     protected override async Task PreviewAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
@@ -38,6 +41,8 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
                 var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, deadline);
                 var services = ServicesOf(client, change.Inputs);
                 await RequireConsentAsync(change, services, await services.ReadAsync(isTls: null, deadline), deadline);
+                foreach (var secret in await SecretsOf(client, change.Inputs).ListAsync(Removed(change), deadline))
+                    await log.WarnAsync(change.Urn, $"the Secret {secret} is deleted: pods that use it can't start");
             },
             why => log.UncheckedUnlessNewAsync(change, "where its aliases lead", why), cancellationToken);
     }
@@ -58,12 +63,27 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         foreach (var alias in aliases.Where(alias => !alias.IsForeign))
             await services.ApplyAsync(alias, isDryRun: false, cancellationToken);
         await services.DeleteAsync(Removed(change), cancellationToken);
+
+        var secrets = SecretsOf(client, change.Inputs);
+        var own = OwnSecretsIn(change.Inputs);
+        foreach (var secret in await secrets.ListAsync(change.Inputs.Spec.ServiceNames, cancellationToken))
+        {
+            await secrets.UpdateAsync(secret, own, cancellationToken);
+            if (secret.WantedData(own).Count == 0)
+                await log.WarnAsync(change.Urn, $"the Secret {secret} has no counterpart here, so nothing updates it");
+        }
+
+        await secrets.DeleteAsync(Removed(change), cancellationToken);
     }
 
     protected override Task RemoveAsync(Urn urn, Inputs<AliasRoutes> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
-            client => ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken),
+            async client =>
+            {
+                await ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken);
+                await SecretsOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken);
+            },
             why => log.UncheckedAsync(urn, "its aliases", why), cancellationToken);
 
     /// <summary>Reports each Service that leads to other servers as a loss, and throws unless that is allowed.
@@ -92,6 +112,12 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
 
     private static AliasServices ServicesOf(IKubeClient client, Inputs<AliasRoutes> inputs) =>
         new(client, inputs.Kubernetes, inputs.Spec);
+
+    private static AliasSecrets SecretsOf(IKubeClient client, Inputs<AliasRoutes> inputs) =>
+        new(client, inputs.Kubernetes);
+
+    private static Dictionary<string, string> OwnSecretsIn(Inputs<AliasRoutes> inputs) =>
+        inputs.Find<Dictionary<string, string>>(nameof(Components.Aliases.Args.Secrets)) ?? [];
 
     private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>
         change.OldInputs?.Spec.ServiceNames.Except(change.Inputs.Spec.ServiceNames) ?? [];

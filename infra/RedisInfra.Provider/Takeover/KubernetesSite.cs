@@ -45,6 +45,10 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
 
     private SwitchedServices Services => new(client, _aliases, IsTls);
 
+    /// <summary>Null unless the source is a deployment of RedisInfra.</summary>
+    private PredecessorSecrets? Secrets =>
+        Request.Predecessor is { } predecessor ? new(client, Own, inputs.Routes, predecessor) : null;
+
     public Task<PodDirectory> SourcePodsAsync(CancellationToken cancellationToken) =>
         CallApiAsync(() => client.DirectoryAsync(Request.Namespace, cancellationToken));
 
@@ -125,6 +129,14 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
             }
         }
 
+        var takesServices = aliases.Any(alias => alias.IsForeign);
+        if (takesServices && Secrets is { } secrets && !await secrets.KeepsServicesAsync(cancellationToken))
+        {
+            refusals.Add(TakeoverErrors.ServiceNotSwitchable.At(
+                Request.Target.Name, $"The switched Services would be deleted together with {Request.Deployment}.",
+                remedy: $"Set keepServices on {Request.Deployment}, and run up while takeover.rehearse is still set."));
+        }
+
         var census = await client.CensusAsync(access.Directory, aliases, Request.Target.Admission, cancellationToken);
         return found with { Refusals = refusals, PoolPorts = poolPorts, Census = census };
     });
@@ -145,13 +157,19 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
                 alias, (await pods).Items.Select(pod => pod.Name()).ToHashSet(), time, cancellationToken);
         });
         var hasSentinels = aliases.Any(alias => alias.Plan.HasSentinelClients);
-        await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken);
+        await Task.WhenAll(
+            Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken),
+            Secrets?.HandOverAsync(record, cancellationToken) ?? Task.CompletedTask);
         foreach (var selector in record.Proxies)
             await RestartProxiesAsync(Request.Namespace, selector, cancellationToken);
     }
 
-    public Task<IReadOnlyList<OldService>> ReadServicesAsync(CancellationToken cancellationToken) =>
-        CallApiAsync(() => Services.ReadBeforeSwitchAsync(cancellationToken));
+    public Task<TakeoverRecord> AddOldObjectsAsync(TakeoverRecord record, CancellationToken cancellationToken) =>
+        CallApiAsync(async () => record with
+        {
+            Services = await Services.ReadBeforeSwitchAsync(cancellationToken),
+            Secrets = Secrets is { } secrets ? await secrets.ReadBeforeSwitchAsync(cancellationToken) : [],
+        });
 
     public Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(
         TakeoverRecord record, CancellationToken cancellationToken) =>
@@ -207,6 +225,8 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
     private async Task ReturnToSourceAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         await Services.RouteToSourceAsync(record, cancellationToken);
+        if (Secrets is { } secrets)
+            await secrets.GiveBackAsync(record, cancellationToken);
         var ownProxies = $"{DeploymentLabels.CommonSelector(Own)},app.kubernetes.io/name=twemproxy";
         await RestartProxiesAsync(Own.Namespace, ownProxies, cancellationToken);
     }

@@ -21,10 +21,10 @@ internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases
 
     private static readonly string[] s_metadataFields = ["name", "namespace", "labels", "annotations"];
 
-    public async Task<IReadOnlyList<OldService>> ReadBeforeSwitchAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<OldObject>> ReadBeforeSwitchAsync(CancellationToken cancellationToken)
     {
         var foreign = (await aliases.ReadAsync(isTls, cancellationToken)).Where(alias => alias.IsForeign);
-        return [.. foreign.Select(alias => new OldService(alias.Namespace, alias.Name, WithoutState(alias.Found!)))];
+        return [.. foreign.Select(alias => new OldObject(alias.Namespace, alias.Name, WithoutState(alias.Found!)))];
     }
 
     public async Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(
@@ -69,24 +69,9 @@ internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases
                 continue;
             }
 
-            var patch = MergePatch(SwitchedPartOf(found), SwitchedPartOf(old.Manifest));
+            var patch = MergePatch.Between(SwitchedPartOf(found), SwitchedPartOf(old.Manifest));
             await client.PatchAsync("v1", Kinds.Service, old.Namespace, old.Name, patch, null, cancellationToken);
         }
-    }
-
-    /// <summary>The merge patch that turns one object into another.</summary>
-    private static JsonObject MergePatch(JsonObject from, JsonObject to)
-    {
-        var patch = to.DeepClone().AsObject();
-        foreach (var (key, value) in from)
-        {
-            if (value is JsonObject inner && to[key] is JsonObject wanted)
-                patch[key] = MergePatch(inner, wanted);
-            else
-                patch.TryAdd(key, null);
-        }
-
-        return patch;
     }
 
     private static JsonObject WithoutState(JsonObject service)
@@ -116,7 +101,7 @@ internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases
     }
 
     /// <summary>Clients may have cached the IP, so the Service gets it back unless that IP is taken.</summary>
-    private async Task CreateAsync(OldService old, CancellationToken cancellationToken)
+    private async Task CreateAsync(OldObject old, CancellationToken cancellationToken)
     {
         try
         {

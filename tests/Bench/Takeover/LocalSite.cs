@@ -73,7 +73,8 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     // Servers on loopback have neither Services nor workloads.
     Task<PodDirectory> ITakeoverSite.SourcePodsAsync(CancellationToken token) => Task.FromResult(Source.Directory);
 
-    Task<IReadOnlyList<OldService>> ITakeoverSite.ReadServicesAsync(CancellationToken token) => None<OldService>();
+    Task<TakeoverRecord> ITakeoverSite.AddOldObjectsAsync(TakeoverRecord record, CancellationToken token) =>
+        Task.FromResult(record);
 
     Task<IReadOnlyList<ServiceDrift>> ITakeoverSite.FindDriftAsync(TakeoverRecord record, CancellationToken token) =>
         None<ServiceDrift>();

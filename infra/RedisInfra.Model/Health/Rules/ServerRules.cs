@@ -56,6 +56,8 @@ internal static class ServerRules
             return RefusesClients(pod.Name, level, clientError);
         if (FindMissingPeers(pod.Name, health) is { } missingPeers)
             return missingPeers;
+        if (health is { WriteError: not null, MinReplicas: WriteFence.Closed })
+            return Finding.About(pod.Name, HealthLevel.Failing, TakeoverErrors.AlreadyFenced);
         return health.WriteError is { } writeError ? RefusesWrites(pod.Name, info, writeError) : null;
     }
 

@@ -23,12 +23,12 @@ public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, 
     public bool IsUpToDate => Plan.IsDone && !IsEdited;
 
     /// <summary>Whether the alias has the name of this Service.</summary>
-    public bool Is(OldService service) => service.Namespace == Namespace && service.Name == Name;
+    public bool Is(OldObject service) => service.Namespace == Namespace && service.Name == Name;
 
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";
 }
 
-/// <summary>A Service of an alias, as it was before the switch.</summary>
+/// <summary>A Service or a Secret, as it was before the switch.</summary>
 /// <param name="Manifest">The object, without the fields that the API server maintains.</param>
-public sealed record OldService(string Namespace, string Name, JsonObject Manifest);
+public sealed record OldObject(string Namespace, string Name, JsonObject Manifest);
