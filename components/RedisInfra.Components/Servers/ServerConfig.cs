@@ -108,6 +108,7 @@ internal static class ServerConfig
             var (config, image) = values;
             return new DataCheckSpec(image, config.Memory.Bytes)
             {
+                Deployment = scope.DeploymentName,
                 MaxMemory = config.Budget.Data,
                 Backlog = config.AmountOf("repl-backlog-size"),
                 Policy = server.Args.MaxMemoryPolicy.Word(),

@@ -64,7 +64,7 @@ internal static class RedisStandaloneWorkloads
             return data.Exports(scope, labels, scope.Name, [scope.Folder]);
 
         var spec = VolumeBuilder.ToDeclaredPvc(scope.PvcName, storage)
-            .Apply(pvc => new VolumesSpec(scope.Name, Pods: [], [pvc]) { Labels = labels });
+            .Apply(pvc => new VolumesSpec(scope.Name, Pods: [], [pvc]) { Labels = labels, Redis = scope.Name });
         var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, storage) };
         return [new Volumes(scope.ChildName("volumes"), args, scope.ProtectedChild())];
     }

@@ -46,8 +46,10 @@ internal static class Removals
             var created = preview.Steps.FirstOrDefault(step => step.Op == "create" && CouldReplace(step, removed));
             if (created is null)
                 continue;
+            var successor = SuccessorAdvice.For(NameOf(removed), "the same settings");
             yield return CommandLineErrors.Rename.At(
-                NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
+                NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.",
+                remedy: $"{CommandLineErrors.Rename.Remedy} {successor}.");
         }
     }
 

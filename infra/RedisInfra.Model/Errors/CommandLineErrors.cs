@@ -61,8 +61,7 @@ public static class CommandLineErrors
         Cause: "Data doesn't follow a new name, so the new deployment would start empty.",
         Remedy: "Nothing was changed. Keep the old name. In a program, you can change only the Pulumi name: set "
             + "`Name` to the old name, and add a Pulumi alias. To replace a deployment on purpose, first add the new "
-            + "one beside it, and remove the old one in a later `up`. With `takeover`, the new deployment gets the "
-            + "keys and the clients: see docs/how-to/take-over.md#change-the-topology.");
+            + "one beside it, and remove the old one in a later `up`.");
 
     public static readonly DiagnosticDescriptor DamagedFiles = new(
         "RI6060",

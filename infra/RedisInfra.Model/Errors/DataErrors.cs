@@ -44,7 +44,7 @@ public static class DataErrors
         Text: "The new image can't read the files of the running servers.",
         Cause: "",
         Remedy: "Use the same or a newer version: see docs/reference/changes.md#versions. For another engine, see "
-            + "docs/reference/images.md#valkey.");
+            + "docs/how-to/take-over.md#change-the-topology.");
 
     public static readonly DiagnosticDescriptor TooFewDatabases = new(
         "RI4808",

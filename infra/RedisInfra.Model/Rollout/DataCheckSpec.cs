@@ -15,6 +15,9 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// <summary>The component in messages.</summary>
     public string Subject { get; init; } = "";
 
+    /// <summary>The name of the deployment in advice.</summary>
+    public string Deployment { get; init; } = "NAME";
+
     /// <summary>The label selector of the servers' pods and workloads.</summary>
     public string Pods { get; init; } = "";
 
@@ -70,6 +73,7 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// <summary>What is known about the servers before a test pod has run.</summary>
     public DeclaredServers ToServers() => new()
     {
+        Deployment = Deployment,
         Limit = MemoryLimit,
         MaxMemory = MaxMemory,
         Backlog = Backlog,

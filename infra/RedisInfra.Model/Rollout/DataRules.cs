@@ -225,9 +225,8 @@ public static class DataRules
             subject, $"{master.Server.Pod.Name} runs {current}, with {Amounts.Count(master.Summary.Keys, "key")}.",
             cause: $"The new image has {next}, which can neither read its files nor be its replica (RDB format "
                 + $"{current.Format}).",
-            remedy: $"Keep {current}, or use a newer version of it. For {next}, declare another deployment, stop the "
-                + "writers, and restore a backup of this one into it, with restore.serverImage set to the current "
-                + "image."));
+            remedy: $"Keep {current}, or use a newer version of it. "
+                + $"{SuccessorAdvice.For(declared.Deployment, $"{next}")}."));
     }
 
     private static Risk? CheckDatabases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)

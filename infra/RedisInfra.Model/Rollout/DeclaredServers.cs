@@ -6,6 +6,9 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>The configuration that servers have after a change, whichever arguments it comes from.</summary>
 public sealed record DeclaredServers : ServerLimits
 {
+    /// <inheritdoc cref="DataCheckSpec.Deployment"/>
+    public string Deployment { get; init; } = "NAME";
+
     /// <summary>The servers' maxmemory-policy.</summary>
     public string Policy { get; init; } = "noeviction";
 

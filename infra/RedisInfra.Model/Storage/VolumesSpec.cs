@@ -14,6 +14,9 @@ public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, I
     /// <summary>The label selector of the StatefulSet's pods; null for the PVC of a single server.</summary>
     public string? Selector { get; init; }
 
+    /// <summary>The name of the deployment, if a successor could take it over; null for ZooKeeper.</summary>
+    public string? Redis { get; init; }
+
     /// <summary>Whether a StatefulSet creates the PVCs. Otherwise the provider does.</summary>
     public bool HasSet => Labels is null;
 

@@ -70,7 +70,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
 
         var objects = string.Join(", ", Source.Remaining);
         return $"When your applications work, remove the old installation ({objects}). That can delete the switched "
-            + "Services, unless you follow docs/how-to/take-over.md#clean-up.";
+            + "Services, unless you follow " + Docs.Link("docs/how-to/take-over.md#clean-up.");
     }
 
     private Finding[] NextStep(HealthLevel level, string state, string step) =>

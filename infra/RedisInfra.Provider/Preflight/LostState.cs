@@ -74,8 +74,7 @@ internal static class LostState
                 + $"{Amounts.List(found.Keys.Select(address => address.DisplayName))}.",
                 remedy: "Nothing was changed. If only its Pulumi name or parent has changed, give it a Pulumi alias. "
                     + "Otherwise, use the stack and the backend that deployed it, or choose another name. "
-                    + "For another topology, follow "
-                    + "docs/how-to/take-over.md#change-the-topology. If its state is lost, follow "
+                    + $"{SuccessorAdvice.For(settings.Deployment!, "another topology")}. If its state is lost, follow "
                     + $"docs/runbooks/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
                     + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");
         }

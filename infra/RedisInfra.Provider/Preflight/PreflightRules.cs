@@ -55,8 +55,7 @@ internal static class PreflightRules
             var otherWay = staysOnNfs ? DestructiveAdvice.ChangeExport() : DestructiveAdvice.DestroyDeployment();
             yield return StorageErrors.ImmutableSetting.At(
                 subject, text, cause,
-                remedy: $"Leave it at {deployed}, or declare another deployment with `takeover`: see "
-                    + $"docs/how-to/take-over.md#change-the-topology. {otherWay}.");
+                remedy: $"Leave it at {deployed}. {AdviseSuccessor(argument, old, needs)}{otherWay}.");
         }
     }
 
@@ -64,6 +63,17 @@ internal static class PreflightRules
     public static bool IsChanged(string argument, PreflightSpec old, PreflightSpec needs) =>
         old.Immutable.TryGetValue(argument, out var deployed) && needs.Immutable.TryGetValue(argument, out var declared)
         && deployed != declared;
+
+    private static string AdviseSuccessor(string argument, PreflightSpec old, PreflightSpec needs)
+    {
+        // ZooKeeper has no takeover, and is the only component with this fixed argument.
+        var isZookeeper = old.Immutable.ContainsKey(ImmutableKeys.ClusterDomain);
+        if (isZookeeper || !old.Immutable.TryGetValue(ImmutableKeys.Name, out var name))
+            return "";
+        var moves = IsChanged(ImmutableKeys.Namespace, old, needs);
+        var oldNamespace = moves ? old.Immutable[ImmutableKeys.Namespace] : null;
+        return $"{SuccessorAdvice.For(name, $"the new {argument}", oldNamespace)}. ";
+    }
 
     /// <summary>Whether the cluster is known to lack the storage class of a PVC.</summary>
     public static bool LacksStorageClass(PreflightSpec needs, PreflightFacts facts) =>

@@ -63,8 +63,7 @@ internal sealed record ExpansionPlan(
                 yield return StorageErrors.ImmutableSetting.At(
                     inputs.Where, $"The size of \"{wanted.Name}\" changes from {was.Size} to {wanted.Size}.",
                     cause: "Volumes can't shrink.",
-                    remedy: $"Leave it at {was.Size}, or declare another deployment with the smaller size and "
-                        + "`takeover`: see docs/how-to/take-over.md#change-the-topology.");
+                    remedy: $"Leave it at {was.Size}.{Successor("the smaller size")}");
             }
 
             if (wanted.StorageClass != was.StorageClass && OtherClass(inputs, wanted, facts) is { } other)
@@ -74,10 +73,11 @@ internal sealed record ExpansionPlan(
                     $"The storage class of \"{wanted.Name}\" changes from {FormatClass(was.StorageClass)} to "
                     + $"{FormatClass(wanted.StorageClass)}.",
                     cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
-                    remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
-                        + "`takeover`: see docs/how-to/take-over.md#change-the-topology.");
+                    remedy: $"Declare \"{other.StorageClass}\".{Successor("the other class")}");
             }
         }
+
+        string Successor(string change) => inputs.Redis is { } name ? $" {SuccessorAdvice.For(name, change)}." : "";
     }
 
     /// <summary>An existing PVC that has another class than the declared one.</summary>

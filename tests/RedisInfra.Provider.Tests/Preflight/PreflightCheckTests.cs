@@ -213,7 +213,7 @@ public sealed class PreflightCheckTests
         if (refused > 0)
         {
             Assert.Matches(
-                "Storage .* from claims to ephemeral.* `takeover`.* To accept the loss of all its keys",
+                "Storage .* from claims to ephemeral.* `takeover: { deployment: cache.* To accept the loss of all its keys",
                 failures[0].Reason);
         }
 
