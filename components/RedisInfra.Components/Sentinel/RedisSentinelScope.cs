@@ -11,7 +11,7 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
 
     public override Resource TopComponent => Args.Pool?.Scope.Parent ?? Parent;
 
-    protected override string DeploymentName => Args.Pool?.Scope.Name ?? Name;
+    public override string DeploymentName => Args.Pool?.Scope.Name ?? Name;
 
     protected override string? Group => Args.Pool?.Ring;
 

@@ -32,7 +32,7 @@ internal abstract class ComponentScope(ComponentTarget target)
     public string Name => Args.Name ?? Parent.GetResourceName();
 
     /// <summary>The <see cref="Name"/> of <see cref="TopComponent"/>.</summary>
-    protected virtual string DeploymentName => Name;
+    public virtual string DeploymentName => Name;
 
     /// <summary>
     /// The <see cref="KubernetesTargetArgs.Group"/> of the servers; null if it is the whole deployment.

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
 using RedisInfra.Cli.Status;

@@ -43,8 +43,10 @@ public sealed class OwnDeploymentTests : ProjectFixture
     private async Task ReplaceAsync(params Move[] moves)
     {
         var old = moves.Select(move => (move.Name, $"{move.From}\npassword: {Password}")).ToList();
-        var successors = moves.Select(move => (move.NewName, $"{move.To}\npassword: {Password}"));
+        var successors = moves.Select(move => (move.NewName, move.To));
         Project.WriteDeployments(old);
+        foreach (var move in moves)
+            Project.Set($"{move.Name}.keepServices", "true");
         (await Project.UpAsync()).Succeeded();
         await using var writers = new Writers(Project);
         foreach (var move in moves)

@@ -7,7 +7,6 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
-using RedisInfra.Redis.Ring;
 using RedisInfra.Stacks;
 using YamlDotNet.Serialization;
 
