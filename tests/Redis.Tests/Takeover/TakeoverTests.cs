@@ -41,6 +41,27 @@ public sealed class TakeoverTests : TakeoverFixture
         Assert.Null((await scene.Run.ReadProgressAsync(Token)).Work);
     }
 
+    [NewerServersTheory(Valkey)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task KeyOfATypeThatTheEngineLacks_IsRefusedBeforeTheFence_AlsoIfNoSampleHasIt(bool isSampled)
+    {
+        await using var old = await StartAsync(Standalone, "8.6");
+        await using var desired = await StartAsync(Standalone, Valkey);
+        using var scene = new TakeoverScene(old, desired, Token);
+        if (isSampled)
+            await AddVectorsAsync();
+        else
+            scene.BeforeTheFence(AddVectorsAsync);
+
+        Assert.Contains("vectorset", await scene.RefusalAsync());
+
+        Assert.Equal("", await WriteAsync(old));
+        Assert.False(scene.Site.IsSwitched);
+
+        Task AddVectorsAsync() => old.SendAsync(0, "VADD vectors VALUES 2 1 2 one");
+    }
+
     /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
     [NewerServersTheory(NewerServers.Redis6)]
     [InlineData(Standalone, Cluster)]
