@@ -203,17 +203,17 @@ public sealed class PreflightCheckTests
             _cluster.Add("Service", "cache");
         if (stands is null)
             _cluster.Forbidden = ["Service"];
-        var desired = Immutable(("Namespace", "prod"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
+        var desired = Immutable(("Name", "cache"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
 
         var failures = await CheckAsync(
-            desired, Immutable(("Namespace", "prod"), ("Storage", "claims"), ("Workload", "StatefulSet")));
+            desired, Immutable(("Name", "cache"), ("Storage", "claims"), ("Workload", "StatefulSet")));
 
         Assert.Equal(refused, failures.Count);
         Assert.All(failures, failure => Assert.StartsWith("RI4607 RedisCluster \"cache\": ", failure.Reason));
         if (refused > 0)
         {
             Assert.Matches(
-                "Storage .* from claims to ephemeral.* `takeover: { deployment: cache.* To accept the loss of all its keys",
+                "Storage .* from claims to ephemeral.* { deployment: cache,.* To accept the loss of all its keys",
                 failures[0].Reason);
         }
 

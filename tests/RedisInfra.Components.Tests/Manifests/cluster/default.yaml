@@ -53,6 +53,7 @@ spec:
   kind: StatefulSet
   allowDataLoss: ""
   databases: 16
+  deployment: cache
   foldersSecret: cache-folders
   hasReplicas: true
   image: docker.io/library/redis:8.8.3
@@ -962,6 +963,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: [{name: data, size: 8Gi}]
   pods: [cache-0-0, cache-0-1]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=0
   workload: cache-0
 ---
@@ -970,6 +972,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: [{name: data, size: 8Gi}]
   pods: [cache-1-0, cache-1-1]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=1
   workload: cache-1
 ---
@@ -978,5 +981,6 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: [{name: data, size: 8Gi}]
   pods: [cache-2-0, cache-2-1]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/shard=2
   workload: cache-2

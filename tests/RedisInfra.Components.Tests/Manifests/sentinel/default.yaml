@@ -61,6 +61,7 @@ spec:
   kind: StatefulSet
   allowDataLoss: ""
   databases: 16
+  deployment: cache
   foldersSecret: cache-folders
   hasReplicas: true
   image: docker.io/library/redis:8.8.3
@@ -1090,5 +1091,6 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: [{name: data, size: 8Gi}]
   pods: [cache-0, cache-1, cache-2]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis
   workload: cache

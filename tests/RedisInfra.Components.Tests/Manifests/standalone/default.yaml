@@ -49,6 +49,7 @@ spec:
   kind: StatefulSet
   allowDataLoss: ""
   databases: 16
+  deployment: cache
   foldersSecret: cache-folders
   hasReplicas: false
   image: docker.io/library/redis:8.8.3
@@ -430,6 +431,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   claims: []
   pods: [cache-0]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/workload=StatefulSet
   workload: cache
 ---
@@ -443,4 +445,5 @@ spec:
   claims: [{name: cache-data, size: 8Gi}]
   labels: {app.kubernetes.io/component: volume, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
   pods: []
+  redis: cache
   workload: cache

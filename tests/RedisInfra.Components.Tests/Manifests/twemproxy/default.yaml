@@ -57,6 +57,7 @@ spec:
   kind: StatefulSet
   allowDataLoss: ""
   databases: 16
+  deployment: cache
   foldersSecret: cache-main-folders
   hasReplicas: false
   image: docker.io/library/redis:8.8.3
@@ -749,5 +750,6 @@ kubernetes: {namespace: default, deployment: cache, group: cache-main}
 spec:
   claims: [{name: data, size: 8Gi}]
   pods: [cache-main-0, cache-main-1, cache-main-2]
+  redis: cache
   selector: app.kubernetes.io/component=node,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=redis,redisinfra.io/pool=main
   workload: cache-main

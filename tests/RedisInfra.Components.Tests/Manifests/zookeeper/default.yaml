@@ -24,6 +24,7 @@ spec:
   kind: StatefulSet
   allowDataLoss: ""
   databases: 16
+  deployment: NAME
   foldersSecret: zk-folders
   hasReplicas: true
   image: docker.io/library/zookeeper:3.9.6
