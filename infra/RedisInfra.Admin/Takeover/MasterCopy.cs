@@ -287,7 +287,23 @@ internal sealed class MasterCopy : IAsyncDisposable
         }
 
         await _pendingWrites;
-        _pendingWrites = _target.ExecuteAsync(database, writes, cancellationToken);
+        _pendingWrites = WriteAsync();
+
+        async Task WriteAsync()
+        {
+            try
+            {
+                await _target.ExecuteAsync(database, writes, cancellationToken);
+            }
+            catch (RedisErrorException refusal) when (refusal.Error.Contains("Bad data format") && ModuleTypes().Any())
+            {
+                // The sample of the plan may have missed a rare type.
+                throw new IOException($"the new servers lack a module for {string.Join(" or ", ModuleTypes())} keys");
+            }
+        }
+
+        IEnumerable<string> ModuleTypes() =>
+            dumps.Select(key => DumpFormat.ModuleTypeIn(key.Payload.Span)).OfType<string>().Distinct();
     }
 
     /// <summary>Copies a key in pieces, because it is too large or has a format that the target can't read.</summary>

@@ -23,6 +23,17 @@ public readonly record struct DumpFormat(int Version)
     /// <summary>Whether a dump may be a stream. Types 22 to 25 are hashes; any later type counts.</summary>
     public static bool MayBeStream(ReadOnlySpan<byte> payload) => payload[0] is 15 or 19 or 21 or > 25;
 
+    /// <summary>The type of a dump that a module has written; null for other dumps.</summary>
+    public static string? ModuleTypeIn(ReadOnlySpan<byte> payload) =>
+        payload is [7, 0x81, ..] ? ModuleTypeOf(BinaryPrimitives.ReadInt64BigEndian(payload[2..])) : null;
+
+    /// <summary>The id of a module's type has the name as 9 letters of 6 bits, before a version.</summary>
+    internal static string ModuleTypeOf(long id)
+    {
+        const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+        return string.Concat(Enumerable.Range(0, 9).Select(index => Letters[(int)(id >> (58 - (6 * index))) & 63]));
+    }
+
     /// <summary>The same value in this format; null if this format doesn't have its type.</summary>
     public ReadOnlyMemory<byte>? Convert(ReadOnlyMemory<byte> payload)
     {

@@ -279,18 +279,14 @@ internal sealed class SnapshotReader
         return "array";
     }
 
-    /// <returns>The name of the module's type, which its id has as 9 letters of 6 bits, before a version.</returns>
+    /// <returns>The name of the module's type.</returns>
     private string SkipModule()
     {
-        const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         var id = _cursor.ReadLength();
         _cursor.SkipModuleValues();
         if (_moduleTypes.TryGetValue(id, out var type))
             return type;
-
-        for (var shift = 58; shift >= 10; shift -= 6)
-            type += Letters[(int)(id >> shift) & 63];
-        return _moduleTypes[id] = type!;
+        return _moduleTypes[id] = DumpFormat.ModuleTypeOf(id);
     }
 
     private void SkipStrings(long count)
