@@ -98,7 +98,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
     {
         Fence = _fence.Reason,
-        MinReplicas = MinReplicas,
         IsStopped = _state.StoppedAt is not null,
         IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
     };

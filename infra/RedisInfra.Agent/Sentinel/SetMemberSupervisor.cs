@@ -97,7 +97,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         Fence = _fence.Reason,
         MissingQuorum = _state.MissingQuorum,
-        MinReplicas = MinReplicas,
     };
 
     protected override async Task<EndPoint?> FindMasterAgentAsync()

@@ -109,7 +109,7 @@ internal class ServerSupervisor : RedisSupervisor
 
     protected override async Task<HealthReport> CheckHealthAsync()
     {
-        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report };
+        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report, MinReplicas = MinReplicas };
         // A server whose writers are only slowed doesn't refuse writes.
         var waitsForItsTurn = report is { WriteError: HealthReport.NoAnswerToWrite, MemoryGuard.IsSlowing: true };
         return waitsForItsTurn ? report with { WriteError = null } : report;

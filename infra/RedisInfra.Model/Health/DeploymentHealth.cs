@@ -26,7 +26,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     public static DeploymentHealth Evaluate(Declaration declaration, Observation observation)
     {
         // All other findings would be consequences of the takeover, which nobody should repair.
-        if (SuccessorRules.FindReplacement(declaration, observation) is { } replaced)
+        if (SuccessorRules.FindReplacement(observation) is { } replaced)
             return new([replaced]);
 
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);

@@ -12,9 +12,6 @@ public static class ApplicationSecrets
     /// <summary>The annotation with which a binding Secret shows that an update has run with keepServices.</summary>
     public const string KeepsServices = "redisinfra.io/keeps-services";
 
-    /// <summary>The annotation of the Secret NAME-access that names the successor after the switch.</summary>
-    public const string ReplacedBy = "redisinfra.io/replaced-by";
-
     public static bool IsRole(string role) =>
         role is "auth" or "users" or "sentinel-auth" or "sentinel-users" || role.Split('-')[0] == "binding";
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Services;
@@ -88,7 +89,7 @@ internal sealed class PredecessorSecrets(
 
     private Task MarkReplacedAsync(string? name, CancellationToken cancellationToken) => PatchAsync(
         Old.AddressOf(Kinds.Secret, PodLayout.Access).Name,
-        MergePatch.Annotations(new JsonObject { [ApplicationSecrets.ReplacedBy] = name }), cancellationToken);
+        MergePatch.Annotations(new JsonObject { [SuccessorRules.ReplacedBy] = name }), cancellationToken);
 
     private async Task<IReadOnlyList<JsonObject>> ListAsync(CancellationToken cancellationToken)
     {

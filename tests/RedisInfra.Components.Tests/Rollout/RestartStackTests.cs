@@ -34,7 +34,7 @@ public sealed class RestartStackTests
         await stack.RefusesAsync(
             "maxMemoryPercent: 10, image: 'redis:7.0.15'",
             "RI4803 ", "300 keys in 30", "it would refuse writes", "RI4807 ", "new image has Redis 7.0");
-        await stack.RefusesAsync("engine: valkey", "RI4807 ", "Keep Redis 8.8", "restore a backup");
+        await stack.RefusesAsync("engine: valkey", "RI4807 ", "Keep Redis 8.8", "A successor takes over");
     }
 
     [Theory, Topologies]

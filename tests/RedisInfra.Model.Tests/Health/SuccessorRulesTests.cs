@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Model.Tests.Health;
 
@@ -16,10 +17,13 @@ public sealed class SuccessorRulesTests
     [InlineData("next", 0, "")]
     public void Evaluate_IsOnlyReplacedWithASuccessorAndAFence(string? successor, int minReplicas, string expected)
     {
-        var annotations = new JsonObject { [ApplicationSecrets.ReplacedBy] = successor };
+        var annotations = new JsonObject { [SuccessorRules.ReplacedBy] = successor };
         var metadata = new JsonObject { ["annotations"] = annotations };
-        _cache.Declare(new DeclaredObject(Kinds.Secret, "cache-access"));
-        _cache.Change(Kinds.Secret, found => found with { Content = new() { ["metadata"] = metadata } });
+        var mounted = new ObservedObject(Kinds.Secret, "cache-access", "uid", [])
+        {
+            Content = new() { ["metadata"] = metadata },
+        };
+        _cache.Seen = _cache.Seen with { Objects = _cache.Seen.Objects.Add(mounted) };
         var report = new HealthReport
         {
             Info = "role:master",

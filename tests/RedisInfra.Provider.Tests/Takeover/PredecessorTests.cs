@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Pods;
@@ -61,7 +62,7 @@ public sealed class PredecessorTests
 
         Assert.True(await binding.IsIntactAsync(_cluster.Open(), default));
         Assert.Equal([new("host", "new")], Find("old-binding").SecretTexts());
-        Assert.Equal("new", Find("old-access").Metadata().Annotations[ApplicationSecrets.ReplacedBy]);
+        Assert.Equal("new", Find("old-access").Metadata().Annotations[SuccessorRules.ReplacedBy]);
         await kept.DeleteAsync(s_aliases, default);
         Assert.Equal("old-access", Assert.Single(_cluster.OfKind(Kinds.Secret)).Name());
     }

@@ -2,19 +2,21 @@ using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>Recognizes a deployment whose clients a takeover has switched to a successor.</summary>
-internal static class SuccessorRules
+public static class SuccessorRules
 {
+    /// <summary>The annotation of the Secret NAME-access that names the successor after the switch.</summary>
+    public const string ReplacedBy = "redisinfra.io/replaced-by";
+
     /// <summary>Null if no successor is recorded, or if somebody has lifted the fence since.</summary>
-    public static Finding? FindReplacement(Declaration declaration, Observation observation)
+    public static Finding? FindReplacement(Observation observation)
     {
-        var successor = declaration.OfKind(Kinds.Secret)
-            .Select(declared => observation.Find(Kinds.Secret, declared.Name)?.Content)
-            .Select(secret => (string?)secret?["metadata"]?["annotations"]?[ApplicationSecrets.ReplacedBy])
+        // The mark is on the Secret with the servers' users, which pods mount, but the declaration doesn't list.
+        var successor = observation.Objects.Where(found => found.Kind == Kinds.Secret)
+            .Select(secret => (string?)secret.Content?["metadata"]?["annotations"]?[ReplacedBy])
             .OfType<string>().FirstOrDefault();
         if (successor is null || observation.Pods.Any(IsUnfencedMaster))
             return null;
