@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Takeover;
@@ -53,6 +54,14 @@ public sealed class ServerRestorePlanner(string? user, string? password, bool ke
     private IEnumerable<string[]> PlanSentinel(string name, OldServer before, OldServer now)
     {
         var watchesRightMaster = now.Master is not null && (keepsRoles || now.Master == before.Master);
+        var hasAgent = user == PodLayout.AdminUser;
+        if (!watchesRightMaster && hasAgent)
+        {
+            // The agent starts it again with its own user and all declared options, which no command can read.
+            yield return ["SHUTDOWN"];
+            yield break;
+        }
+
         if (!watchesRightMaster && before.Master is { } master)
         {
             if (now.Master is not null)
