@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using RedisInfra.Kubernetes;
 using static Kubernetes.Tests.Harness.SmallDeployment;
 
@@ -56,7 +57,19 @@ public sealed class SuccessorTests : ProjectFixture
     {
         Project.WriteDeployments(("orders", lines));
         (await Project.UpAsync()).Succeeded();
+
+        // kube-proxy only applies a new endpoint once a second.
+        var service = await Project.AddressAsync("orders");
+        await Poll.UntilAsync(AcceptsAsync, Poll.Healing, () => "the Service accepts connections");
         return await ConnectAsync();
+
+        async Task<bool> AcceptsAsync()
+        {
+            using var socket = new TcpClient();
+            var connecting = socket.ConnectAsync(service, 6380);
+            await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return connecting.IsCompletedSuccessfully;
+        }
     }
 
     private async Task<ClientApp> ConnectAsync()
