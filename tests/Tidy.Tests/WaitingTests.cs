@@ -14,7 +14,7 @@ public class WaitingTests
         "Redis/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
         "Admin/Takeover/SourceSurveyor", "Admin/Takeover/ClientDisconnector", "Agent/Sentinel/SetMemberSupervisor",
         "Admin/Takeover/RemainingClients", "Provider/Takeover/KubernetesSite", "Redis/Resp/StreamedWord",
-        "Admin/Top/LoadMeter", "Agent/Servers/LocalServer",
+        "Admin/Top/LoadMeter", "Agent/Servers/LocalServer", "Admin/Takeover/TakeoverRollback",
 
         // Throttling.
         "Admin/Cluster/Migration/LatencyWatch", "Admin/Cluster/Migration/MoveContext",

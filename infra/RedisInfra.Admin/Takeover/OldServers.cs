@@ -152,6 +152,10 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         return unreachable;
     }
 
+    /// <summary>Closes the connections of all clients once. A server that is unreachable is left out.</summary>
+    public Task DisconnectClientsAsync(IEnumerable<OldServer> servers, CancellationToken cancellationToken) =>
+        TrySendAsync(servers, _ => s_killAllClients, cancellationToken);
+
     /// <summary>Makes the writers of masters query Sentinels again. They can still connect, and get errors.</summary>
     /// <returns>The masters that are unreachable.</returns>
     public Task<List<OldServer>> DisconnectWritersAsync(

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
@@ -17,6 +18,9 @@ namespace RedisInfra.Admin.Takeover;
 public sealed class TakeoverRollback(
     ITakeoverSite site, TakeoverRequest request, TimeProvider time, Action<string> report, Func<Diagnostic, Task> warn)
 {
+    /// <summary>HAProxy's usual limit for a check is 10 s.</summary>
+    private static readonly TimeSpan s_firstCheckTime = TimeSpan.FromSeconds(12);
+
     private readonly TakeoverRecovery _recovery = new(site, request, time) { Warn = warn };
 
     /// <summary>Checks that the way back is open, and changes nothing.</summary>
@@ -138,6 +142,7 @@ public sealed class TakeoverRollback(
         // Unlike old pods, the target keeps running, so a client that has come back to it would stay there.
         await new ClientDisconnector(targetServers, request, time, warn) { WatchesMasters = true }
             .RunAsync(record.FencedTarget, cancellationToken);
+        await DisconnectMisledAsync(record, oldServers, servers, cancellationToken);
         foreach (var workload in record.Workloads)
         {
             if (!await site.ReleaseAsync(workload, cancellationToken))
@@ -157,6 +162,24 @@ public sealed class TakeoverRollback(
         }
 
         await site.WriteAsync(record with { Stage = TakeoverStage.RolledBack }, cancellationToken);
+    }
+
+    /// <summary>
+    /// A proxy that has just started takes each server for the master until its first check has ended. It then keeps
+    /// the connections to a replica, whose clients could never write.
+    /// </summary>
+    private async Task DisconnectMisledAsync(
+        TakeoverRecord record, OldServers oldServers, IEnumerable<OldServer> servers,
+        CancellationToken cancellationToken)
+    {
+        var hasRestartedProxies = record.Workloads.Any(workload => workload.Kind == Kinds.Deployment);
+        var replicas = servers.Where(server => server is { IsMaster: false, Watches: null }).ToList();
+        if (!hasRestartedProxies || replicas.Count == 0)
+            return;
+
+        report("waiting until the old proxies know the master");
+        await Task.Delay(s_firstCheckTime, time, cancellationToken);
+        await oldServers.DisconnectClientsAsync(replicas, cancellationToken);
     }
 
     private DiagnosticException Refusal(IEnumerable<string> reasons, string? remedy = null) =>
