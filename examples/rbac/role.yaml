@@ -17,6 +17,8 @@ rules:
 - { apiGroups: [""], resources: [pods/log], verbs: [get] }
 - { apiGroups: [""], resources: [pods/eviction], verbs: [create] }
 - { apiGroups: [""], resources: [pods/portforward], verbs: [get, create] }
+# Without this, pods restart for more memory or CPU.
+- { apiGroups: [""], resources: [pods/resize], verbs: [patch] }
 # Only for tls.issuer.
 - { apiGroups: [cert-manager.io], resources: [certificates], verbs: [get, list, watch, create, patch, delete] }
 # Only for monitoring with the Prometheus operator.

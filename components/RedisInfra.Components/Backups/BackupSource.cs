@@ -71,7 +71,8 @@ internal sealed record BackupSource(
         if (server.Args.AllowedLosses is null)
             return Output.Create("");
         return ServerConfig.ValuesOf(scope.Namespace, server)
-            .Apply(values => ServerConfig.Render(server.Args.Storage, server.Args.Persistence, values))
+            .Apply(values => ServerConfig.Render(server.Args.Storage, server.Args.Persistence, values)
+                + LiveSettings.ShareOf(values))
             .Apply(config => Naming.Digest(server.Args.AllowedLosses + config, DigestLength));
     }
 

@@ -52,7 +52,7 @@ internal static class RestoreSettings
     public static string Render(ServerConfigValues values, ImmutableDictionary<string, string> directives)
     {
         var conf = new RedisConf();
-        conf.Memory(values);
+        conf.Budget(values);
         conf.AddModulesAndDirectives(directives.RemoveRange(directives.Keys.Where(IsLeftOut)), modules: []);
         return conf.ToString();
 

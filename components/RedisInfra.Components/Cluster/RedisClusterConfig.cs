@@ -3,15 +3,10 @@ namespace RedisInfra.Components;
 /// <summary>Creates the redis.conf of a Redis Cluster.</summary>
 internal static class RedisClusterConfig
 {
-    public static VersionedConfig Create(ClusterScope scope) => VersionedConfig.Create(
-        scope, scope.Name, scope.Selector, "redis.conf",
-        ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(values => Render(scope.Args, values.WithDefaultShare)),
-        ServerConfig.Scripts);
+    public static VersionedConfig Create(ClusterScope scope) =>
+        ServerConfig.Declare(scope, scope.Args, conf => AddCluster(conf, scope.Args));
 
-    public static string Render(RedisClusterArgs args, ServerConfigValues values) =>
-        ServerConfig.Render(args.Server.Storage, args.Server.Persistence, values, conf => AddCluster(conf, args));
-
-    private static void AddCluster(RedisConf conf, RedisClusterArgs args)
+    public static void AddCluster(RedisConf conf, RedisClusterArgs args)
     {
         conf.Section("Cluster. Without replica migration, a master without slots stays a master until it is removed.");
         conf.Line("cluster-enabled", "yes");

@@ -27,13 +27,7 @@ internal sealed class RedisConf
         Line("protected-mode", "no");
     }
 
-    public void Memory(ServerConfigValues values)
-    {
-        Section($"Memory: the parts of the limit of {values.Memory.ToCanonicalString()}.");
-        Budget(values);
-        _text.Append(values.Declared.ConfigLine).Append('\n');
-    }
-
+    /// <summary>Adds the directives that follow from the memory limit.</summary>
     public void Budget(ServerConfigValues values)
     {
         var budget = values.Budget;

@@ -34,11 +34,19 @@ internal sealed record ServerConfigValues(
 
     public DeclaredMemory Declared => new(Memory.Bytes, Guard, MemoryBudget.SafeData(Memory.Bytes));
 
-    /// <summary>The values for the redis.conf of pods. A declared percentage is a live setting.</summary>
-    public ServerConfigValues WithDefaultShare => this with { MaxMemoryPercent = null };
+    /// <summary>The budget that pods get, as lines of redis.conf. A declared percentage is a live setting.</summary>
+    public string PodBudget
+    {
+        get
+        {
+            var conf = new RedisConf();
+            conf.Budget(this with { MaxMemoryPercent = null });
+            return $"{conf}{Declared.ConfigLine}";
+        }
+    }
 
     /// <summary>Behind twemproxy, all clients share connections with short timeouts, so a pause fails them.</summary>
-    private GuardMode Guard => (MemoryGuard, IsBehindTwemproxy) switch
+    public GuardMode Guard => (MemoryGuard, IsBehindTwemproxy) switch
     {
         (false, _) => GuardMode.Off,
         (true, true) => GuardMode.WithoutPauses,
@@ -73,7 +81,8 @@ internal static class ServerConfig
         var conf = new RedisConf();
         conf.Network();
         addReplication?.Invoke(conf);
-        conf.Memory(values);
+        // An agent only starts its guard with the pod, so another mode must change this file.
+        conf.Section($"Memory: the agent adds the budget for the limit of this pod. Its guard is {values.Guard}.");
         conf.Persistence(storage, persistence);
         if (addReplication is not null)
         {
@@ -90,12 +99,12 @@ internal static class ServerConfig
     public static VersionedConfig Declare(
         RedisScope scope, IRedisServer server, Action<RedisConf>? addReplication = null)
     {
-        var text = ValuesOf(scope.Namespace, server)
-            .Apply(values => Render(
-                server.Args.Storage, server.Args.Persistence, values.WithDefaultShare, addReplication));
+        var values = ValuesOf(scope.Namespace, server);
+        var text = values.Apply(known => Render(server.Args.Storage, server.Args.Persistence, known, addReplication));
         var workload = server.PoolName is { } pool ? scope.ObjectName(pool) : scope.Name;
         var selector = Labels.Selector(scope.Name, pool: server.PoolName);
-        return VersionedConfig.Create(scope, workload, selector, "redis.conf", text, Scripts);
+        var config = VersionedConfig.Create(scope, workload, selector, "redis.conf", text, Scripts);
+        return config with { Budget = values.Apply(known => known.PodBudget) };
     }
 
     /// <summary>

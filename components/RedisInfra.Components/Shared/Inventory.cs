@@ -213,7 +213,7 @@ internal sealed class Inventory
         if (await Inputs.KnownAsync<string>(type).ConfigureAwait(false) != nameof(RedisServiceType.LoadBalancer))
             return null;
 
-        var declared = Output.Tuple(PodDigest.Compute("", args), metadata.Apply(known => known.Annotations.ToOutput()))
+        var declared = Output.Tuple(PodDigest.Compute(args), metadata.Apply(known => known.Annotations.ToOutput()))
             .Apply(values => new DeclaredLoadBalancer(values.Item1, [.. values.Item2.Keys.Order()]));
         return await Inputs.KnownAsync<DeclaredLoadBalancer>(declared).ConfigureAwait(false);
     }

@@ -44,13 +44,18 @@ internal static class TransformGuard
             ? new GuardedFields(metadata.Annotations, spec.Replicas, spec.UpdateStrategy?.Type)
             {
                 FirstOrdinal = spec.Ordinals?.Start ?? 0,
+                PodAnnotations = spec.Template?.Metadata?.Annotations ?? [],
             }
             : null));
 
     /// <summary>Refuses the Deployment of a server whose outputs show a transformed field.</summary>
     public static void CheckOutputs(ComponentScope scope, Deployment server) => CheckOutputs(
         scope, server, Output.Tuple(server.Metadata, server.Spec).Apply(values => values is ({ } metadata, { } spec)
-            ? new GuardedFields(metadata.Annotations, spec.Replicas, spec.Strategy?.Type) { IsStatefulSet = false }
+            ? new GuardedFields(metadata.Annotations, spec.Replicas, spec.Strategy?.Type)
+            {
+                IsStatefulSet = false,
+                PodAnnotations = spec.Template?.Metadata?.Annotations ?? [],
+            }
             : null));
 
     private static void CheckOutputs(ComponentScope scope, Resource workload, Output<GuardedFields?> fields) =>
@@ -101,7 +106,7 @@ internal static class TransformGuard
             scope.Subject,
             $"A transform or a resource option changes {Amounts.List(paths)} of "
             + $"{workload.GetType().Name} {workload.GetResourceName()}.",
-            cause: "Kubernetes could then delete pods whose keys are nowhere else.",
+            cause: "Kubernetes could then delete or kill pods whose keys are nowhere else.",
             remedy: "Leave these fields and RedisInfra's annotations as they are. Change the number of servers with "
                 + "the settings of the component, or declare it as stopped.");
         throw new ResourceException(refusal.ToString(), scope.Parent, hideStack: true);

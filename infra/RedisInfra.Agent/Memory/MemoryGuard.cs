@@ -29,7 +29,6 @@ internal sealed class MemoryGuard
 
     private readonly ServerFiles _files;
     private readonly Pod _pod;
-    private readonly DeclaredMemory _declared;
     private readonly LocalServer _server;
     private readonly MemoryReader _reader;
     private readonly WriteThrottle _throttle;
@@ -44,14 +43,12 @@ internal sealed class MemoryGuard
     private long _askedAt;
 
     /// <param name="files">The files of this pod's server.</param>
-    /// <param name="declared">What the server's redis.conf says about its memory.</param>
     /// <param name="askMaster">Asks the guard of this replica's master to slow writers. It never fails.</param>
-    public MemoryGuard(ServerFiles files, DeclaredMemory declared, Func<TimeSpan, Task> askMaster)
+    public MemoryGuard(ServerFiles files, Func<TimeSpan, Task> askMaster)
     {
         _files = files;
         _pod = files.Pod;
-        _declared = declared;
-        _limits = new(declared.Limit, files.MaxMemory);
+        _limits = new(Declared.Limit, files.MaxMemory);
         _askMaster = askMaster;
         _server = new LocalServer(files);
         _reader = new MemoryReader(files, _server);
@@ -73,6 +70,9 @@ internal sealed class MemoryGuard
         Failure = _state.Failure,
     };
 
+    /// <summary>It changes when the pod grows. A server without a budget has no guard.</summary>
+    private DeclaredMemory Declared => _files.Memory!;
+
     /// <summary>
     /// A Sentinel's commands wait behind its paused PUBLISH, so a long pause would look like a failure.
     /// </summary>
@@ -81,7 +81,7 @@ internal sealed class MemoryGuard
         : TimeSpan.MaxValue;
 
     /// <summary>False while the budget has room for the worst case. A defragmentation must still be ended.</summary>
-    private bool IsNeeded => _limits.MaxMemory > _declared.SafeMaxMemory || _declared.IsLoweredTo(_limits.Limit)
+    private bool IsNeeded => _limits.MaxMemory > Declared.SafeMaxMemory || Declared.IsLoweredTo(_limits.Limit)
         || _state.Plan is { IsBusy: true } || RequestedWait > TimeSpan.Zero;
 
     private TimeSpan RequestedWait =>
@@ -157,7 +157,7 @@ internal sealed class MemoryGuard
     /// <returns>The memory in use; null if the server has ended, or if its memory can't be measured.</returns>
     private long? Measure(ServerProcess process)
     {
-        var measured = _pod.Processes.MeasureMemory(process.Id, _declared.Limit);
+        var measured = _pod.Processes.MeasureMemory(process.Id, Declared.Limit);
         var used = measured?.Used;
         _limits = new(measured?.Limit ?? _limits.Limit, _files.MaxMemory);
         if (used is null && _files.IsServerRunning)
@@ -178,7 +178,7 @@ internal sealed class MemoryGuard
             ChildTitle = child?.Arguments.FirstOrDefault() ?? "",
             CanDefragment = _state.CanDefragment,
             RequestedWait = RequestedWait,
-            MaxWait = _declared.Guard == GuardMode.WithoutPauses ? TimeSpan.Zero : MaxWait,
+            MaxWait = Declared.Guard == GuardMode.WithoutPauses ? TimeSpan.Zero : MaxWait,
         };
     }
 

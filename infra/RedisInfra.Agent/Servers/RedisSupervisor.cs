@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Pods;
+using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -35,7 +36,8 @@ internal abstract class RedisSupervisor : Supervisor
                 AgentCall.CheckUsers check => await ChangeAsync(() => _reloader.CheckUsersAsync(check.Lines)),
                 AgentCall.CheckSettings check => await _reloader.CheckSettingsAsync(check.Lines),
                 AgentCall.Reload reload => await ChangeAsync(() => ReloadForUpdateAsync(reload.Revision)),
-                AgentCall.LowerMaxMemory => await ChangeAsync(LowerMaxMemoryAsync),
+                AgentCall.LowerMaxMemory lower => await ChangeAsync(() => LowerMaxMemoryAsync(lower.Bytes)),
+                AgentCall.GrowMemory grow => await ChangeAsync(() => GrowMemoryAsync(grow.Budget)),
                 AgentCall.FindDrift => await ChangeAsync(_reloader.FindDriftAsync),
                 AgentCall.RewriteAof rewrite => await RewriteAofAsync(rewrite.IsFirst),
                 AgentCall.Repair repair => await ChangeAsync(() => Task.FromResult(Repair(repair.Discard))),
@@ -78,13 +80,23 @@ internal abstract class RedisSupervisor : Supervisor
         return AgentReply.Done;
     }
 
-    private async Task<AgentReply> LowerMaxMemoryAsync()
+    private async Task<AgentReply> LowerMaxMemoryAsync(long bytes)
     {
         // This is saved first, so that a server that doesn't run now gets the lower value when it starts.
-        var share = Files.Configure(Files.State with { MemoryShare = null }).State.MemoryShare;
+        var share = MemoryShare.WithMaxMemory(Files.State.MemoryShare, Math.Min(bytes, Files.MaxMemory));
         Files.Save(Files.State with { MemoryShare = share });
         await _reloader.ReloadAsync(revertsManualChanges: false, lowersMaxMemory: true);
         Pod.Log.Write("reload", $"an update lowers maxmemory to {Amounts.Bytes(Files.MaxMemory)}");
+        return AgentReply.Done;
+    }
+
+    private async Task<AgentReply> GrowMemoryAsync(string budget)
+    {
+        // A declared percentage must be compared with today's maxmemory, not with the default of the new budget.
+        var share = MemoryShare.WithMaxMemory(Files.State.MemoryShare, Files.MaxMemory);
+        Files.Save(Files.State with { GrownBudget = budget, MemoryShare = share });
+        await _reloader.ReloadAsync(revertsManualChanges: false);
+        Pod.Log.Write("reload", $"the pod has grown, so maxmemory is {Amounts.Bytes(Files.MaxMemory)}");
         return AgentReply.Done;
     }
 

@@ -27,13 +27,12 @@ internal sealed class ServerFiles
         Pod = pod;
         Kind = kind;
         Config = pod.ReadMounted(kind == ServerKind.Sentinel ? PodLayout.SentinelTemplate : PodLayout.Config);
-        Memory = DeclaredMemory.In(Config);
         Data = new DataFolder(pod);
         Cluster = new ClusterFiles(this);
         // Guids come from the kernel's random source, and need no library for cryptography.
         State = StateFile.Read<ServerState>(pod)
             ?? new ServerState($"{Guid.NewGuid():N}{Guid.NewGuid():N}");
-        MaxMemory = MemoryShare.MaxMemoryOf(Config, State.MemoryShare ?? "");
+        ReadBudget();
     }
 
     public Pod Pod { get; }
@@ -44,7 +43,7 @@ internal sealed class ServerFiles
     public string Config { get; }
 
     /// <summary>Null for a Sentinel.</summary>
-    public DeclaredMemory? Memory { get; }
+    public DeclaredMemory? Memory { get; private set; }
 
     /// <summary>The declared maxmemory that applies to this server now, in bytes; 0 for none.</summary>
     public long MaxMemory { get; private set; }
@@ -113,13 +112,14 @@ internal sealed class ServerFiles
     {
         var access = Access;
         var certificates = CertificateRotation.Next(state.Certificates, access.Certificates, Pod.Time.GetUtcNow());
-        var share = MemoryShare.Choose(Config, access.Settings, state.MemoryShare);
+        var share = MemoryShare.Choose(BudgetIn(state), access.Settings, state.MemoryShare);
         var added = AddedPasswords.Next(state.AddedPasswords, access.Passwords);
         var next = state with { Certificates = certificates, MemoryShare = share, AddedPasswords = added };
         return new(Config, access, next)
         {
             Root = Pod.Root,
             Kind = Kind,
+            Budget = BudgetIn(state),
             Host = Pod.Host,
             PodIp = Pod.Address?.ToString() ?? Pod.Variable(PodLayout.PodIp),
             Announcement = Kind == ServerKind.Cluster ? Cluster.Announcement : null,
@@ -130,15 +130,26 @@ internal sealed class ServerFiles
     {
         if (state != State)
             StateFile.Write(Pod, state);
-        if (state.MemoryShare is { } share && share != State.MemoryShare)
-            MaxMemory = MemoryShare.MaxMemoryOf(Config, share);
+        var hasOtherBudget = (state.GrownBudget, state.MemoryShare) != (State.GrownBudget, State.MemoryShare);
         State = state;
+        if (hasOtherBudget)
+            ReadBudget();
     }
 
     public void WriteTlsFiles(ServerConfiguration configuration)
     {
         foreach (var file in configuration.TlsFiles)
             Pod.Files.Write(file.Path, file.Content);
+    }
+
+    /// <summary>The variable only changes when the agent restarts.</summary>
+    private string BudgetIn(ServerState state) => state.GrownBudget ?? Pod.Variable(PodLayout.MemoryBudget);
+
+    private void ReadBudget()
+    {
+        var budget = BudgetIn(State);
+        Memory = DeclaredMemory.In(budget);
+        MaxMemory = MemoryShare.MaxMemoryOf(budget, State.MemoryShare ?? "");
     }
 
     /// <param name="passwords">Null in a pod that mounts no passwords, or hasn't been restarted for them yet.</param>

@@ -32,8 +32,8 @@ internal class ServerSupervisor : RedisSupervisor
         _headroom = new HeadroomKeeper(Files, Server);
         _flushes = new FlushKeeper(Files, Server);
         Lag = new LagWatch(pod, FindMasterAgentAsync);
-        if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off } memory)
-            _guard = new MemoryGuard(Files, memory, AskMasterToSlowWritersAsync);
+        if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off })
+            _guard = new MemoryGuard(Files, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
         {
             if (added.Kind is EventKind.Failover or EventKind.Switchover)

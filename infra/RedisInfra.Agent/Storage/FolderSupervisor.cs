@@ -225,13 +225,13 @@ internal sealed class FolderSupervisor : Supervisor
     {
         if (_kind == ServerKind.Zookeeper)
             return new();
-        var config = Pod.ReadMounted(PodLayout.Config);
-        var share = MemoryShare.Choose(config, Pod.Access.Read("settings"), current: null);
-        var settings = ConfigText.Settings(config);
+        var budget = Pod.Variable(PodLayout.MemoryBudget);
+        var share = MemoryShare.Choose(budget, Pod.Access.Read("settings"), current: null);
+        var settings = ConfigText.Settings(Pod.ReadMounted(PodLayout.Config));
         var databases = ConfigText.AmountOf(settings.GetValueOrDefault("databases", ""));
         return new()
         {
-            MaxMemory = MemoryShare.MaxMemoryOf(config, share),
+            MaxMemory = MemoryShare.MaxMemoryOf(budget, share),
             Databases = (int?)databases ?? ServerLimits.UsualDatabases,
         };
     }

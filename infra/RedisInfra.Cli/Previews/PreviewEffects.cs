@@ -16,6 +16,9 @@ internal static class PreviewEffects
     public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview, params IEnumerable<PreviewEffect> observed)
     {
         var reported = ReportedIn(preview).Distinct().ToList();
+        // The provider doesn't see a transform that makes the servers restart after all.
+        var restarting = WorkloadRestart.In(preview).Where(pods => pods.IsOfServers).Select(pods => pods.Deployment);
+        reported.RemoveAll(effect => effect.Kind == EffectKind.Resize && restarting.Contains(effect.Deployment));
         // For a new template, the provider only reports the order of restarts. Their reasons are in the steps.
         var restartOrders = reported.Where(effect => effect.Kind == EffectKind.Restart)
             .ToLookup(effect => effect.Deployment, effect => effect.Text);

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 using static RedisInfra.Cli.Previews.PlannedStep;
 
@@ -29,8 +30,14 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
     /// <summary>The number of pods; 0 if it is secret.</summary>
     public int Count { get; private init; }
 
+    /// <summary>Whether these are the pods of Redis servers.</summary>
+    public bool IsOfServers { get; private init; }
+
     public static IEnumerable<WorkloadRestart> In(PreviewDocument preview)
     {
+        // The provider knows whether Kubernetes can resize the pods, and reports those that have to restart instead.
+        var growing = preview.Messages.Where(message => Effect.In(message.Text) is { Kind: EffectKind.Resize })
+            .Select(preview.DeploymentOf).ToHashSet();
         var steps = preview.Steps
             .Where(step => step.Type is "kubernetes:apps/v1:StatefulSet" or "kubernetes:apps/v1:Deployment")
             .Where(step => step.NewInputs is not null && SizeIn(step.OldInputs) != 0 && SizeIn(step.NewInputs) != 0)
@@ -39,20 +46,23 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
         {
             var live = preview.Workloads.FirstOrDefault(
                 workload => workload.Deployment == step.Deployment && step.Declares(workload.Found));
-            var restart = live is null ? FromState(step) : FromCluster(step, live);
+            var mayGrow = growing.Contains(step.Deployment);
+            var restart = live is null ? FromState(step, mayGrow) : FromCluster(step, live, mayGrow);
+            var isOfServers = InPlaceRule.BudgetOf(TemplateIn(step.NewInputs)) is not null;
             if (restart.Reasons.Count > 0)
-                yield return restart;
+                yield return restart with { IsOfServers = isOfServers };
         }
     }
 
     /// <summary>Without an answer of the cluster, all pods are assumed to be as the state says.</summary>
-    private static WorkloadRestart FromState(PlannedStep step)
+    private static WorkloadRestart FromState(PlannedStep step, bool mayGrow)
     {
         var old = TemplateIn(step.OldInputs ?? step.NewInputs);
-        return new(step.Deployment, ReasonsFor(step, current: old, live: old)) { Count = SizeIn(step.OldInputs) ?? 0 };
+        var reasons = ReasonsFor(step, current: old, live: old, mayGrow);
+        return new(step.Deployment, reasons) { Count = SizeIn(step.OldInputs) ?? 0 };
     }
 
-    private static WorkloadRestart FromCluster(PlannedStep step, LiveWorkload live)
+    private static WorkloadRestart FromCluster(PlannedStep step, LiveWorkload live, bool mayGrow)
     {
         // The Rollout doesn't spread an edit that the update leaves in place.
         if (step.Op == "same" && live.IsEdited)
@@ -66,7 +76,7 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
             _ => found.Content,
         };
         var restarts = live.Pods.Where(pod => !IsRemoved(pod, step))
-            .Select(pod => (pod.Name, Reasons: ReasonsFor(step, TemplateOf(pod), TemplateIn(remaining))))
+            .Select(pod => (pod.Name, Reasons: ReasonsFor(step, TemplateOf(pod), TemplateIn(remaining), mayGrow)))
             .Where(pod => pod.Reasons.Count > 0).ToList();
         return new(step.Deployment, [.. restarts.SelectMany(pod => pod.Reasons)])
         {
@@ -77,12 +87,17 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
         JsonNode? TemplateOf(ObservedPod pod) => pod.IsOutdated ? pod.Template : TemplateIn(found.Content);
     }
 
-    private static IReadOnlyList<string> ReasonsFor(PlannedStep step, JsonNode? current, JsonNode? live)
+    private static IReadOnlyList<string> ReasonsFor(PlannedStep step, JsonNode? current, JsonNode? live, bool mayGrow)
     {
         var update = new TemplateUpdate(TemplateIn(step.OldInputs ?? step.NewInputs), TemplateIn(step.NewInputs));
         var changesSecret = JsonNode.DeepEquals(update.Old, update.New)
             && step.ChangedPaths.Any(path => path.StartsWith("spec.template", StringComparison.Ordinal));
-        return changesSecret ? ["a hidden value"] : update.RestartReasons(step.Kind, current, live);
+        if (changesSecret)
+            return ["a hidden value"];
+
+        var change = step.Kind == Kinds.StatefulSet ? update.ChangeOf(current, live) : TemplateChange.Restart;
+        var isInPlace = change == TemplateChange.Metadata || (change == TemplateChange.Growth && mayGrow);
+        return isInPlace ? [] : update.RestartReasons(step.Kind, current, live);
     }
 
     /// <summary>A StatefulSet that shrinks removes the pods with the highest ordinals.</summary>

@@ -43,7 +43,7 @@ internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSe
                 observed.Name,
                 "The pod's StatefulSet has a newer pod template than the pod.",
                 cause: "A restart would apply that change, and only an update checks a change against the data.",
-                remedy: "Wait for the running update, or run `redisinfra up`, which restarts the pod.");
+                remedy: "Wait for the running update, or run `redisinfra up`, which applies it.");
         }
 
         if (!observed.IsDataServer)

@@ -3,7 +3,10 @@ using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Contract.Memory;
 
-/// <summary>What a server's redis.conf tells the agent about its memory. All amounts are bytes.</summary>
+/// <summary>
+/// What the budget of a server tells the agent. A budget is the lines of redis.conf that follow from the memory limit,
+/// and a pod has it in an annotation. All amounts are bytes.
+/// </summary>
 /// <param name="Limit">The declared memory limit of the server's container.</param>
 /// <param name="Guard">What the memory guard may do.</param>
 /// <param name="SafeMaxMemory">A maxmemory up to this leaves room for the worst case, and needs no guard.</param>
@@ -14,9 +17,9 @@ public sealed record DeclaredMemory(long Limit, GuardMode Guard, long SafeMaxMem
 
     public string ConfigLine => string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Limit} {Guard} {SafeMaxMemory}");
 
-    /// <summary>Reads <see cref="ConfigLine"/>; null if the configuration has no such line.</summary>
-    public static DeclaredMemory? In(string config) =>
-        Comments.After(Prefix, config)?.Split(' ') is [var limit, var guard, var safe]
+    /// <summary>Reads <see cref="ConfigLine"/>; null if the budget has no such line.</summary>
+    public static DeclaredMemory? In(string budget) =>
+        Comments.After(Prefix, budget)?.Split(' ') is [var limit, var guard, var safe]
             ? new(Comments.Number(limit), Enum.Parse<GuardMode>(guard), Comments.Number(safe))
             : null;
 
@@ -39,7 +42,7 @@ public enum GuardMode
 
 /// <summary>
 /// The settings that a declared maxMemoryPercent changes. They are mounted beside the live settings, and override the
-/// defaults in redis.conf, so another percentage restarts no pod.
+/// pod's budget, so another percentage restarts no pod.
 /// </summary>
 /// <param name="Limit">The memory limit that they are made for. While it changes, old pods have another limit.</param>
 /// <param name="Lines">Lines of redis.conf, including maxmemory.</param>
@@ -51,26 +54,30 @@ public sealed record MemoryShare(long Limit, string Lines)
     public string SettingsLine =>
         string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Limit};{Lines.TrimEnd().Replace('\n', ';')}");
 
-    /// <summary>The lines that a server should have; "" if the defaults in its redis.conf apply.</summary>
-    /// <param name="config">The server's redis.conf.</param>
+    /// <summary>The lines that a server should have; "" if its budget applies unchanged.</summary>
+    /// <param name="budget">The server's budget.</param>
     /// <param name="settings">The mounted live settings.</param>
     /// <param name="current">
-    /// The lines that the server has had in this pod; null in a new pod, or after an update has checked the data. A
-    /// lower maxmemory could evict keys, so it never replaces them.
+    /// The lines that the server has had in this pod; null in a new pod. A lower maxmemory could evict keys, so it
+    /// never replaces them.
     /// </param>
-    public static string Choose(string config, string settings, string? current)
+    public static string Choose(string budget, string settings, string? current)
     {
         var parts = Comments.After(Prefix, settings)?.Split(';');
-        var isForOtherLimit = parts is not null && Comments.Number(parts[0]) != DeclaredMemory.In(config)?.Limit;
+        var isForOtherLimit = parts is not null && Comments.Number(parts[0]) != DeclaredMemory.In(budget)?.Limit;
         var mounted = parts is null ? "" : string.Join('\n', parts[1..]);
         if (isForOtherLimit || mounted == current)
             return current ?? "";
-        return current is not null && MaxMemoryOf(config, mounted) < MaxMemoryOf(config, current) ? current : mounted;
+        return current is not null && MaxMemoryOf(budget, mounted) < MaxMemoryOf(budget, current) ? current : mounted;
     }
 
-    /// <summary>The maxmemory of a server with this redis.conf and these lines, in bytes; 0 for none.</summary>
-    public static long MaxMemoryOf(string config, string lines) =>
-        ConfigText.AmountOf(ConfigText.Settings($"{config}\n{lines}").GetValueOrDefault("maxmemory", "")) ?? 0;
+    /// <summary>The same lines with a fixed maxmemory, in bytes.</summary>
+    public static string WithMaxMemory(string? lines, long maxMemory) =>
+        string.Create(CultureInfo.InvariantCulture, $"{lines}\nmaxmemory {maxMemory}");
+
+    /// <summary>The maxmemory of a server with this budget and these lines, in bytes; 0 for none.</summary>
+    public static long MaxMemoryOf(string budget, string lines) =>
+        ConfigText.AmountOf(ConfigText.Settings($"{budget}\n{lines}").GetValueOrDefault("maxmemory", "")) ?? 0;
 }
 
 file static class Comments

@@ -158,6 +158,9 @@ public sealed record ApplyOptions
     /// </value>
     public bool Force { get; init; }
 
+    /// <value>The subresource that a patch goes to, such as resize. Default: none.</value>
+    public string? Subresource { get; init; }
+
     /// <value>Whether the server only computes the result; default false.</value>
     public bool DryRun { get; init; }
 

@@ -58,9 +58,12 @@ public sealed partial class KubeClient
         options ??= new ApplyOptions();
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
         var query = Query(("fieldManager", options.FieldManager), ("dryRun", options.DryRun ? "All" : null));
+        var path = resource.Path(ResolveNamespace(@namespace), name);
+        if (options.Subresource is { } subresource)
+            path += $"/{subresource}";
         return await SendAsync(
-            HttpMethod.Patch, resource.Path(ResolveNamespace(@namespace), name) + query, patch, isIdempotent: true,
-            cancellationToken, "application/merge-patch+json", options.Warned);
+            HttpMethod.Patch, path + query, patch, isIdempotent: true, cancellationToken,
+            "application/merge-patch+json", options.Warned);
     }
 
     public async Task<bool> DeleteAsync(

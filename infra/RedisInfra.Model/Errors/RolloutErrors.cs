@@ -48,4 +48,11 @@ public static class RolloutErrors
         Cause: "",
         Remedy: "Check the replicas with `redisinfra status`, and run the command again. For the usual causes, see "
             + "docs/how-to/restart.md#when-a-switchover-fails.");
+
+    public static readonly DiagnosticDescriptor CannotGrow = new(
+        "RI4679",
+        Text: "A pod can't get more memory or CPU on its node. The servers keep serving.",
+        Cause: "",
+        Remedy: "Make room on the node and run up again, or roll back the change. To restart the pods instead, which "
+            + "may move them to other nodes, give `redisinfra.io/restart` a new value in pod.annotations.");
 }

@@ -24,6 +24,9 @@ public enum EffectKind
     /// <summary>Pods restart.</summary>
     Restart,
 
+    /// <summary>Pods get more memory or CPU without a restart.</summary>
+    Resize,
+
     /// <summary>An object is deleted and created again.</summary>
     Replace,
 

@@ -25,6 +25,9 @@ public sealed record GuardedFields(IReadOnlyDictionary<string, string>? Annotati
     /// <summary>The ordinal of a StatefulSet's first pod.</summary>
     public int FirstOrdinal { get; init; }
 
+    /// <summary>The annotations of the pods, which have their memory budget; null if they aren't checked.</summary>
+    public IReadOnlyDictionary<string, string>? PodAnnotations { get; init; }
+
     /// <summary>The paths of the fields that aren't as RedisInfra declares them.</summary>
     public IEnumerable<string> FindTransformed()
     {
@@ -35,6 +38,8 @@ public sealed record GuardedFields(IReadOnlyDictionary<string, string>? Annotati
             yield return "metadata.annotations";
         if (size is not null && size != Replicas.ToString(CultureInfo.InvariantCulture))
             yield return "spec.replicas";
+        if (PodAnnotations?.ContainsKey(TemplateAnnotation.FilesKey) is false)
+            yield return "spec.template.metadata.annotations";
         if (FirstOrdinal != 0)
             yield return "spec.ordinals";
         if (IsStatefulSet && Strategy != "OnDelete")

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Decides whether Kubernetes has room for the pods that replace the running ones. Pure.</summary>
 internal static class PodCapacityRules
 {
-    private static readonly string[] s_resources = ["memory", "cpu"];
+    private static readonly IReadOnlyList<string> s_resources = InPlaceRule.Resources;
 
     /// <summary>
     /// The risk for a dry run that Kubernetes has refused. Null for an exceeded quota, because the dry run counts as an
@@ -112,6 +112,27 @@ internal static class PodCapacityRules
         decimal Largest(string name) => usable.Max(node => node.Allocatable.GetValueOrDefault(name));
 
         decimal Needed(string name) => PodResources.Total(newSpec, newSpec, "requests", name);
+    }
+
+    /// <summary>
+    /// The risk for the first pod that grows beyond what its node has in all; null if there is none. Only the kubelet
+    /// knows how much is free.
+    /// </summary>
+    public static Risk? TooSmallNode(
+        string subject, DeclaredPod declared, IEnumerable<V1Pod> growing, IEnumerable<V1Node> nodes)
+    {
+        var newSpec = declared.TypedSpec;
+        var findings =
+            from pod in growing
+            join node in nodes on pod.Spec.NodeName equals node.Name()
+            from name in s_resources
+            let needed = PodResources.Total(newSpec, newSpec, "requests", name)
+            let allocatable = node.Status?.Allocatable.Find(name)?.ToDecimal()
+            where needed > allocatable
+            select RolloutErrors.CannotGrow.At(
+                subject, $"{pod.Name()} can't grow in place: it would need {Format(name, needed)} of {name}, and "
+                + $"{node.Name()} only has {Format(name, allocatable.Value)}.");
+        return findings.Select(finding => new Risk(RiskKind.Outage, finding)).FirstOrDefault();
     }
 
     /// <summary>How much of a quota entry, such as "pods" or "requests.memory", a pod uses.</summary>

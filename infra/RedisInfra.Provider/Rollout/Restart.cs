@@ -30,6 +30,9 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>The pods of the servers that don't restart.</summary>
     public IReadOnlyList<V1Pod> OtherPods { get; init; } = [];
 
+    /// <summary>The <see cref="OtherPods"/> that grow in place.</summary>
+    public IReadOnlyList<V1Pod> Growing { get; init; } = [];
+
     /// <summary>Whether no server has a pod.</summary>
     public bool HasNoPods => Pods.Count == 0 && OtherPods.Count == 0;
 

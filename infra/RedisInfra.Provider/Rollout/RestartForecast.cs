@@ -16,6 +16,9 @@ internal enum Forecast
     /// <summary>The pod has what is declared, but its StatefulSet may end up with another template.</summary>
     Undecided,
 
+    /// <summary>The pod only lacks memory or CPU, and gets it in place.</summary>
+    Grows,
+
     /// <summary>The pod lacks what is declared.</summary>
     Restarts,
 }
@@ -30,6 +33,9 @@ internal enum Forecast
 internal sealed record RestartForecast(
     IReadOnlyDictionary<string, string> Digests, DeclaredPod? Declared, DeclaredPod? Last, PodRevisions Revisions)
 {
+    /// <summary>Null to foresee what would happen if each pod could grow in place.</summary>
+    public ResizeSupport? Support { get; init; }
+
     /// <summary>
     /// Compares with the cluster instead of the Pulumi state, because an interrupted update may have applied a template
     /// that isn't in the state.
@@ -41,10 +47,12 @@ internal sealed record RestartForecast(
 
         var isOutdated = IsOutdated(pod, workload);
         var digest = isOutdated ? Revisions.DigestOf(pod) : DigestOn(workload);
-        if (digest == Digests.GetValueOrDefault(workload.Name()))
-            return isOutdated ? Forecast.Undecided : Forecast.Stays;
-
         var template = isOutdated ? Revisions.TemplateOf(pod) : workload["spec"]?["template"];
+        var change = ChangeOf(digest, template, workload);
+        if (change == TemplateChange.Metadata)
+            return isOutdated ? Forecast.Undecided : Forecast.Stays;
+        if (change == TemplateChange.Growth && Support?.ObstacleFor(pod) is null)
+            return Forecast.Grows;
         return IsOnDelete(workload) && HasWhatIsNew(template) ? Forecast.Undecided : Forecast.Restarts;
     }
 
@@ -80,6 +88,22 @@ internal sealed record RestartForecast(
     public bool LooksEdited(JsonObject workload) => Declared is not null
         && DigestOn(workload) == Digests.GetValueOrDefault(workload.Name())
         && TemplateEdits.IsEdited(Declared, workload);
+
+    /// <param name="digest">The digest of the template that was declared for a pod.</param>
+    /// <param name="template">What has become of that template.</param>
+    private TemplateChange ChangeOf(string? digest, JsonNode? template, JsonObject workload)
+    {
+        var declared = Digests.GetValueOrDefault(workload.Name());
+        if (digest == declared)
+            return TemplateChange.Metadata;
+        if (template is null || !IsOnDelete(workload) || !TemplateAnnotation.HaveSameFixedPart(digest, declared))
+            return TemplateChange.Restart;
+
+        // For other pods, the resources belong to the fixed part.
+        if (InPlaceRule.BudgetOf(template) is null)
+            return TemplateChange.Metadata;
+        return Declared is null ? TemplateChange.Restart : InPlaceRule.OfResources(template, Declared.ToTemplate());
+    }
 
     /// <summary>Whether the change only declares what kubectl or a transform has already given the pod.</summary>
     private bool HasWhatIsNew(JsonNode? template)

@@ -34,7 +34,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     {
         var restart = await ObserveDataAsync(objects, old, cancellationToken);
         var restarting = restart.Pods;
-        if (restarting.Count == 0)
+        if (restarting.Count == 0 && restart.Growing.Count == 0)
             return restart;
 
         restart = await DryRunAsync(restart, cancellationToken);
@@ -44,10 +44,16 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         if (declaresUser && inputs.Spec.Volumes.Any(volume => !volume.IsEphemeral))
             risks.Add(PodCapacityRules.OtherUser(inputs.Spec, inputs.Pod, restarting));
         if (await client.ListIfAllowedAsync<V1ResourceQuota>(null, cancellationToken) is { } quotas)
-            risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
+            risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, [.. restarting, .. restart.Growing], quotas));
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
-        if (needsOtherNodes && await client.ListIfAllowedAsync<V1Node>(null, cancellationToken) is { } nodes)
-            restart = restart with { MissingNode = PodCapacityRules.MissingNode(inputs.Pod, nodes) };
+        var needsNodes = needsOtherNodes || restart.Growing.Count > 0;
+        if (needsNodes && await client.ListIfAllowedAsync<V1Node>(null, cancellationToken) is { } nodes)
+        {
+            risks.Add(PodCapacityRules.TooSmallNode(inputs.Subject, inputs.Pod, restart.Growing, nodes));
+            if (needsOtherNodes)
+                restart = restart with { MissingNode = PodCapacityRules.MissingNode(inputs.Pod, nodes) };
+        }
+
         return restart with { Risks = [.. risks.OfType<Risk>()] };
     }
 
@@ -59,8 +65,9 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             ? null
             : new RestartForecast(inputs.Digests, inputs.Pod, old?.Pod, objects.Revisions);
         var byForecast = objects.Pods.ToLookup(pod => ForecastOf(pod, objects.WorkloadOf(pod), forecast));
-        var restarting = objects.Pods.Except(byForecast[Forecast.Stays]).ToList();
-        var withoutRestart = new Restart(inputs, old, []) { OtherPods = objects.Pods };
+        var growing = await WithoutObstaclesAsync([.. byForecast[Forecast.Grows]], cancellationToken);
+        var restarting = objects.Pods.Except(byForecast[Forecast.Stays]).Except(growing).ToList();
+        var withoutRestart = new Restart(inputs, old, []) { OtherPods = objects.Pods, Growing = growing };
         if (restarting.Count == 0 && !withoutRestart.LowersMaxMemory)
             return withoutRestart;
 
@@ -87,6 +94,7 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
         return new(inputs, old, restarting)
         {
             OtherPods = [.. objects.Pods.Except(restarting)],
+            Growing = growing,
             Undecided = undecided,
             Servers = servers,
             Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
@@ -160,11 +168,21 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
     {
         foreach (var pod in restart.OtherPods.Where(pod => !pod.IsTerminating()))
         {
-            var reply = await environment.CallAsync(client, pod, new AgentCall.LowerMaxMemory(), cancellationToken);
+            var call = new AgentCall.LowerMaxMemory(inputs.Servers.MaxMemory);
+            var reply = await environment.CallAsync(client, pod, call, cancellationToken);
             // A broken pod doesn't hold the change up. It keeps its higher maxmemory until it is replaced.
             if (reply.Outcome is not (AgentOutcome.Done or AgentOutcome.NoServer) && !PodAgent.IsDown(pod))
                 throw new IOException($"{pod.Name()} hasn't lowered its maxmemory: {reply.Message}. Run up again");
         }
+    }
+
+    private async Task<List<V1Pod>> WithoutObstaclesAsync(List<V1Pod> growing, CancellationToken cancellationToken)
+    {
+        if (growing.Count == 0)
+            return growing;
+        var isPermitted = await ResizeSupport.IsPermittedAsync(client, cancellationToken);
+        var support = new ResizeSupport(isPermitted, environment.Time.GetUtcNow() + client.ClockOffset);
+        return growing.FindAll(pod => support.ObstacleFor(pod) is null);
     }
 
     private async Task<Restart> DryRunAsync(Restart restart, CancellationToken cancellationToken)

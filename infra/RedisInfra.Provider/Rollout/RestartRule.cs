@@ -7,22 +7,23 @@ using RedisInfra.Model.Health.Declared;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// Says whether a pod restarts: it does if its template differs from its workload's, whatever has caused that. Previews
-/// ask with the template that an update will leave, and the Rollout with the template that it finds. Pure.
+/// Says whether a pod restarts: it does if its template differs from its workload's, whatever has caused that, unless
+/// <see cref="InPlaceRule"/> allows the difference. Previews ask with the template that an update will leave, and the
+/// Rollout with the template that it finds. Pure.
 /// </summary>
 internal static class RestartRule
 {
     /// <summary>The annotation that <c>kubectl rollout restart</c> adds, and that the next update removes.</summary>
     private const string RestartedAt = "kubectl.kubernetes.io/restartedAt";
 
-    /// <summary>The names of what differs, such as "image". The pod restarts unless there are none.</summary>
+    /// <summary>The names of what differs, such as "image".</summary>
     /// <param name="kind">The kind of the pod's workload.</param>
     /// <param name="current">The template from which the pod was created.</param>
     /// <param name="next">The template of the workload after the update.</param>
     public static IReadOnlyList<string> Reasons(string kind, JsonNode? current, JsonNode? next) =>
         [.. Differences(Significant(kind, current), Significant(kind, next), name: "template")];
 
-    /// <summary>Whether a pod has to restart for the template that its StatefulSet has now.</summary>
+    /// <summary>Whether a pod lacks the template that its StatefulSet has now.</summary>
     public static bool IsOutdated(V1Pod pod, V1StatefulSet set, PodRevisions revisions)
     {
         if (!StuckPods.HasOtherRevision(pod, set))

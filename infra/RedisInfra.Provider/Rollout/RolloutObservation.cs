@@ -9,10 +9,9 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>The StatefulSets and pods that a Rollout's selector matches, and what follows from them.</summary>
-/// <param name="Now">The time of the observation, on the clock of the Kubernetes cluster.</param>
 internal sealed record RolloutObservation(
     Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
-    PodRevisions Revisions, DateTimeOffset Now)
+    PodRevisions Revisions, ResizeSupport Support)
 {
     private readonly Dictionary<string, string> _digests = Inputs.Digests;
     private readonly Dictionary<string, long> _appliedGenerations = Inputs.AppliedGenerations;
@@ -44,6 +43,9 @@ internal sealed record RolloutObservation(
     /// <summary>Whether a StatefulSet doesn't have its declared template yet.</summary>
     public bool HasNewTemplate => Sets.Any(set => _digests[set.Name()] != set.GetAnnotation(TemplateAnnotation.Key));
 
+    /// <summary>Whether a pod has another revision than its StatefulSet.</summary>
+    public bool HasOtherRevisions => Find(StuckPods.HasOtherRevision).Length > 0;
+
     /// <summary>For the name of each StatefulSet, a string that changes with its spec.</summary>
     public Dictionary<string, string> Generations =>
         Sets.ToDictionary(set => set.Name(), set => $"{set.Uid()}/{set.Generation()}");
@@ -52,16 +54,51 @@ internal sealed record RolloutObservation(
     /// The pods that have to restart, in the order of their workloads. An edit by hand that the update hasn't reverted
     /// isn't spread to the pods.
     /// </summary>
-    public ImmutableArray<RolloutPod> Outdated => Find((pod, set) => IsOutdated(pod, set) && !IsStillEdited(pod, set));
+    public ImmutableArray<RolloutPod> Outdated => Find((pod, set) => IsDue(pod, set) && InPlace(pod, set) is null);
 
-    /// <summary>Whether pods have to restart, or will have to when an edit by hand is reverted.</summary>
-    public bool HasDrifted => Outdated.Length > 0
+    /// <summary>The pods that grow in place, and whose containers don't have the new size yet.</summary>
+    public IEnumerable<PodResize> Ungranted =>
+        InPlaceUpdates.Where(update => update.Grows).Select(update => update.Resize).Where(resize => !resize.IsGranted);
+
+    /// <summary>
+    /// The pods that can be marked with their new template. A server only gets a larger budget when each member of its
+    /// shard has the memory, because a replica has to hold whatever its master accepts.
+    /// </summary>
+    public IEnumerable<InPlaceUpdate> ReadyForTemplate
+    {
+        get
+        {
+            var small = Ungranted.Select(resize => resize.Pod.Name()).Concat(Outdated.Select(pod => pod.Name));
+            var waiting = AllPods.IntersectBy(small, pod => pod.Name()).Select(ShardOf).ToHashSet();
+            return InPlaceUpdates.Where(update => !update.Grows || !waiting.Contains(ShardOf(update.Pod)));
+        }
+    }
+
+    private IEnumerable<InPlaceUpdate> InPlaceUpdates =>
+        from set in Sets
+        join pod in AllPods on set.Name() equals StuckPods.SetOf(pod)
+        where IsDue(pod, set)
+        let update = InPlace(pod, set)
+        where update is not null
+        select update;
+
+    /// <summary>Whether pods lack their template, or will when an edit by hand is reverted.</summary>
+    public bool HasDrifted => Find(IsDue).Length > 0
         || Find((pod, set) => ForecastFor(pod).RestartsOnRevert(pod, KubeModels.ToJson(set)) is true).Length > 0;
 
     /// <summary>The pods with this forecast, for a preview, in which the StatefulSets aren't updated yet.</summary>
     /// <param name="last">The template of the last update; null if it isn't known.</param>
     public ImmutableArray<RolloutPod> Foresee(Forecast forecast, DeclaredPod? last) =>
         Find((pod, set) => (ForecastFor(pod) with { Last = last }).For(pod, KubeModels.ToJson(set)) == forecast);
+
+    /// <summary>Why pods restart that only lack memory or CPU, for a preview.</summary>
+    public IEnumerable<string> ForeseeObstacles() =>
+        from set in Sets
+        join pod in AllPods on set.Name() equals StuckPods.SetOf(pod)
+        let obstacle = Support.ObstacleFor(pod)
+        where obstacle is not null
+        where (ForecastFor(pod) with { Support = null }).For(pod, KubeModels.ToJson(set)) == Forecast.Grows
+        select obstacle;
 
     /// <inheritdoc cref="RestartRule.IsOutdated"/>
     public bool IsOutdated(V1Pod pod, V1StatefulSet set) => RestartRule.IsOutdated(pod, set, Revisions);
@@ -90,16 +127,33 @@ internal sealed record RolloutObservation(
         return otherShards.All(ready.IsSupersetOf);
     }
 
+    private bool IsDue(V1Pod pod, V1StatefulSet set) => IsOutdated(pod, set) && !IsStillEdited(pod, set);
+
+    /// <summary>Null if an outdated pod has to restart.</summary>
+    private InPlaceUpdate? InPlace(V1Pod pod, V1StatefulSet set)
+    {
+        var current = Revisions.TemplateOf(pod);
+        var next = Revisions.TemplateOf(set);
+        var change = InPlaceRule.Between(current, next);
+        var canGrow = change == TemplateChange.Growth && Support.ObstacleFor(pod) is null;
+        return change == TemplateChange.Metadata || canGrow ? new(pod, set, current!, next!) : null;
+    }
+
+    private string? ShardOf(V1Pod pod) => Inputs.Spec.PodsAreShards is true ? pod.Name() : StuckPods.SetOf(pod);
+
     /// <summary>A field that a transform removes looks like an edit, but an edit also raises the generation.</summary>
     private bool IsStillEdited(V1Pod pod, V1StatefulSet set) =>
         set.Generation() != _appliedGenerations.GetValueOrDefault(set.Name())
         && ForecastFor(pod).LooksEdited(KubeModels.ToJson(set));
 
     /// <summary>The template is the one of the servers, and says nothing about Sentinels.</summary>
-    private RestartForecast ForecastFor(V1Pod pod) =>
-        new(_digests, pod.ServerContainer() == ServerContainers.Sentinel ? null : _template, Last: null, Revisions);
+    private RestartForecast ForecastFor(V1Pod pod)
+    {
+        var template = pod.ServerContainer() == ServerContainers.Sentinel ? null : _template;
+        return new(_digests, template, Last: null, Revisions) { Support = Support };
+    }
 
-    private bool IsCrashing(V1Pod pod) => PodDiagnosis.IsCrashing(pod, Now);
+    private bool IsCrashing(V1Pod pod) => PodDiagnosis.IsCrashing(pod, Support.Now);
 
     private ImmutableArray<RolloutPod> Find(Func<V1Pod, V1StatefulSet, bool> restarts)
     {

@@ -33,6 +33,9 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     };
 
     private readonly PodRevisions _revisions = new();
+    private bool? _mayResize;
+
+    public IKubeClient Client => client;
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>
     public ConcurrentBag<(string Pod, string Why)> UnreachablePods { get; } = [];
@@ -49,7 +52,12 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
         var sets = await SetsAsync(cancellationToken);
         var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         await _revisions.ReadAsync(client, pods, sets, cancellationToken);
-        return new(inputs, sets, pods, _revisions, environment.Time.GetUtcNow() + client.ClockOffset);
+        var now = environment.Time.GetUtcNow() + client.ClockOffset;
+        var observed = new RolloutObservation(inputs, sets, pods, _revisions, new(IsPermitted: false, now));
+        var hasChange = observed.HasNewTemplate || observed.HasOtherRevisions;
+        if (hasChange && pods.Any(ResizeSupport.IsResizable))
+            _mayResize ??= await ResizeSupport.IsPermittedAsync(client, cancellationToken);
+        return observed with { Support = new(_mayResize is true, now) };
     }
 
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>

@@ -11,8 +11,9 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
 /// redisinfra:index:Rollout: restarts the pods whose StatefulSet has a new template, in a safe order. Kubernetes can't
-/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time. Then it waits
-/// for the pods of changed StatefulSets, and moves the pods that share a node or zone needlessly.
+/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time. Some templates
+/// reach the pods in place instead. Then it waits for the pods of changed StatefulSets, and moves the pods that share a
+/// node or zone needlessly.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Rollout, RolloutSpec>
@@ -59,6 +60,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                         + "StatefulSet with the template that the pod has");
                 }
 
+                await PreviewGrowthAsync(change, observed.Foresee(Forecast.Grows, last));
                 if (outdated.Length == 0)
                     return;
                 if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
@@ -76,6 +78,8 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 var reason = observed.HasNewTemplate ? "" : "pods restart that an earlier change hasn't reached; ";
+                if (observed.ForeseeObstacles().FirstOrDefault() is { } obstacle)
+                    reason += $"not in place, because {obstacle}; ";
                 var outage = spec.PodsAreShards is true ? "; without a replica, a shard is down while it restarts" : "";
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"{reason}restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
@@ -100,6 +104,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                     + "again. Running pods and their PVCs are kept."));
         }
 
+        var inPlace = new InPlaceWork(environment, log, pods, change);
+        await inPlace.RunAsync(observed, cancellationToken);
+
         // An interrupted restart must not keep the later steps from repairing what they can.
         var inputs = change.Inputs;
         if (await FindAbsentAsync(inputs, cancellationToken) is [_, ..] absent)
@@ -114,6 +121,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         var work = new RolloutWork(environment, log, pods, change);
         await NodesOf(inputs).GuardAsync(
             pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, cancellationToken);
+        // The other members of a shard have waited for those that had to restart.
+        if (observed.Outdated is [_, ..])
+            await inPlace.RunAsync(await pods.ObserveAsync(cancellationToken), cancellationToken);
         await AwaitChangedSetsAsync(change, pods, absent: [], cancellationToken);
 
         var mover = new MoveWork(environment, log, pods, change);
@@ -151,6 +161,14 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     private static IEnumerable<string> ChangedSets(Dictionary<string, string> generations, PropertyBag oldOutputs) =>
         generations.ExceptBy(oldOutputs.Read<string[]>(AwaitedOutput) ?? [], set => set.Value).Select(set => set.Key);
+
+    private async Task PreviewGrowthAsync(Change<Inputs<RolloutSpec>> change, IReadOnlyList<RolloutPod> growing)
+    {
+        if (growing.Count == 0)
+            return;
+        var names = Amounts.List(growing.Select(pod => pod.Name), RolloutWork.MaxPodsInPlan);
+        await log.InfoAsync(change.Urn, EffectKind.Resize, $"{names}: each pod grows in place, without a restart");
+    }
 
     private async Task PreviewMovesAsync(
         Change<Inputs<RolloutSpec>> change, RolloutPods pods, RolloutObservation observed,

@@ -29,11 +29,14 @@ internal sealed record TemplateUpdate(JsonNode? Old, JsonNode? New)
     /// <param name="kind">The kind of the pod's workload.</param>
     /// <param name="current">The template from which the pod was created.</param>
     /// <param name="live">The template in the cluster, to which the update is applied.</param>
-    public IReadOnlyList<string> RestartReasons(string kind, JsonNode? current, JsonNode? live)
-    {
-        var next = Apply(Canonical(live), Canonical(Old), Canonical(New));
-        return RestartRule.Reasons(kind, Canonical(current), Canonical(next));
-    }
+    public IReadOnlyList<string> RestartReasons(string kind, JsonNode? current, JsonNode? live) =>
+        RestartRule.Reasons(kind, Canonical(current), Next(live));
+
+    /// <summary>What the update means for a pod of a StatefulSet: see <see cref="InPlaceRule.Between"/>.</summary>
+    public TemplateChange ChangeOf(JsonNode? current, JsonNode? live) =>
+        InPlaceRule.Between(Canonical(current), Next(live));
+
+    private JsonNode? Next(JsonNode? live) => Canonical(Apply(Canonical(live), Canonical(Old), Canonical(New)));
 
     private static JsonNode? Apply(JsonNode? live, JsonNode? old, JsonNode? declared)
     {

@@ -4,7 +4,7 @@ namespace Kubernetes.Tests.Changes;
 public sealed class TransformTests
 {
     [LabFact]
-    public async Task Up_TransformLabelsThePods_IsAnnounced_AndLosesKeysOnlyWithConsent()
+    public async Task Up_TransformChangesThePods_IsAnnounced_AndLosesKeysOnlyWithConsent()
     {
         await using var project = await CliProject.CreateAsync();
         await TransformedProgram.UseInAsync(project);
@@ -20,10 +20,10 @@ public sealed class TransformTests
         // The preview refuses before anything is changed. Without a preview, the Rollout refuses with the same code.
         project.Environment[TransformedProgram.Variable] = "shop";
         (await project.RunAsync("up", "--yes", "--fail-on", "restart"))
-            .Refused("RI4801 ", "1 key", "restart: cache: 1 pod restarts, because of labels");
+            .Refused("RI4801 ", "1 key", "restart: cache: 1 pod restarts, because of tolerations");
         (await project.UpAsync()).Failed("RI4801 cache-0: ", "change-");
 
-        // The pod has received neither the label nor this edit, so reverting them restarts nothing.
+        // The pod has received neither the toleration nor this edit, so reverting them restarts nothing.
         await project.KubectlAsync("set", "resources", "statefulset/cache", "-c", "redis", "--limits", "memory=99Mi");
         project.Environment[TransformedProgram.Variable] = null;
         (await project.RunAsync("up", "--yes", "--fail-on", "restart,data-loss")).Succeeded();
@@ -35,7 +35,7 @@ public sealed class TransformTests
         project.Set("cache.allowDataLoss", $"[{consent}]");
         (await project.RunAsync("up", "--yes")).Succeeded().Says("data-loss: cache: ", "1 pod restarted");
         var pod = (await project.GetAsync("Pod", "cache-0"))!;
-        Assert.Equal("shop", (string?)pod["metadata"]!["labels"]![TransformedProgram.Label]);
+        Assert.Equal("shop", (string?)pod["spec"]!["tolerations"]![0]!["key"]);
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
 }

@@ -1,22 +1,21 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Stacks;
 
 namespace Kubernetes.Tests.Changes;
 
 /// <summary>
-/// The program of the stack files, with a transformation that labels the pods of all StatefulSets, as a company's own
-/// program might.
+/// The program of the stack files, with a transformation that adds a toleration to the pods of all StatefulSets, as a
+/// company's own program might.
 /// </summary>
 internal static class TransformedProgram
 {
-    /// <summary>The environment variable with the value of the label. Without it, nothing is transformed.</summary>
-    public const string Variable = "TEST_TEAM_LABEL";
-
-    public const string Label = "team";
+    /// <summary>The environment variable with the key of the taint. Without it, nothing is transformed.</summary>
+    public const string Variable = "TEST_TEAM_TAINT";
 
     public static Task<int> RunAsync() =>
-        Deployment.RunAsync(RedisProgram.DeclareAsync, new StackOptions { ResourceTransformations = { AddLabel } });
+        Deployment.RunAsync(RedisProgram.DeclareAsync, new StackOptions { ResourceTransformations = { Tolerate } });
 
     /// <summary>Makes the project run this program.</summary>
     public static async Task UseInAsync(CliProject project)
@@ -28,14 +27,14 @@ internal static class TransformedProgram
     }
 
     /// <summary>It changes copies, so our other resources get the original template, as with a transform.</summary>
-    private static ResourceTransformationResult? AddLabel(ResourceTransformationArgs child)
+    private static ResourceTransformationResult? Tolerate(ResourceTransformationArgs child)
     {
         if (child.Args is not StatefulSetArgs set || Environment.GetEnvironmentVariable(Variable) is not { } team)
             return null;
 
         set.Spec = Change(set.Spec!, spec => spec.Template = Change(spec.Template, template =>
-            template.Metadata = Change(template.Metadata!, metadata =>
-                metadata.Labels = metadata.Labels.Apply(labels => labels.Add(Label, team)))));
+            template.Spec = Change(template.Spec!, pod =>
+                pod.Tolerations = new TolerationArgs { Key = team, Operator = "Exists" })));
         return new ResourceTransformationResult(set, child.Options);
     }
 

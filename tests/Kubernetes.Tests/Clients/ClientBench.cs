@@ -66,9 +66,7 @@ public sealed class ClientBench : ProjectFixture
         var master = await FindMasterAsync();
         await MeasureAsync("switchover", () => SucceedAsync("switchover", Name, master.Name, "--yes"));
 
-        Project.Set($"{_shape.Servers}.resources.memory", "160Mi");
-        if (_shape.HasProxies)
-            Project.Set($"{Name}.proxy.resources.memory", "80Mi");
+        Project.RequestRestart(Name);
         await MeasureAsync("update", UpAsync);
 
         await using (var node = new LabNodeFaults((await FindMasterAsync()).Node))

@@ -159,8 +159,8 @@ internal sealed partial class CliProject
     ];
 
     /// <summary>The ids and restarts of all pods: the same text as long as none is replaced or restarts.</summary>
-    public Task<string> PodStartsAsync() => KubectlAsync(
-        "get", "pods", "-o",
+    public Task<string> PodStartsAsync(string labels = "") => KubectlAsync(
+        "get", "pods", $"--selector={labels}", "-o",
         "jsonpath={range .items[*]}{.metadata.uid} {.status.containerStatuses[*].restartCount};{end}");
 
     /// <summary>All objects that a deployment could have made, "kind/name" -> (uid, resourceVersion).</summary>

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Kubernetes.Tests.Preflight;
 using RedisInfra.Cli.Common;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Rollout;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -144,6 +145,10 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <inheritdoc cref="StackText.With"/>
     public void Set(string path, string? yaml) =>
         File.WriteAllText(StackFile, new StackText(File.ReadAllText(StackFile)).With(path, yaml).Text);
+
+    /// <summary>Makes the next update restart all pods of a deployment.</summary>
+    public void RequestRestart(string name) =>
+        Set($"{name}.pod.annotations", $"{{ {TemplateAnnotation.RestartKey}: at-{Guid.NewGuid():N} }}");
 
     /// <summary>Disposes of something, such as a client or an S3 server, together with the project.</summary>
     public T Own<T>(T owned)

@@ -20,7 +20,8 @@ public sealed class ManagedClusterJourney(Journey.State state) : Journey(state)
     [Step]
     public async Task Up_ChangesTheCpuWhileANodeStarts_NeedsNoTestPod()
     {
-        Stack.Set("resources.cpu", "21m");
+        // Less CPU, because more would need no restart.
+        Stack.Set("resources.cpu", "9m");
 
         var result = await WithNewNodeAsync("up", "--yes");
 

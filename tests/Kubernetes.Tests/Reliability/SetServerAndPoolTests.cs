@@ -51,8 +51,8 @@ public sealed class SetServerAndPoolTests : ProjectFixture
 
     private async Task AllAsync(Trial trial)
     {
-        await UpAsync(128);
-        await ThroughAsync(trial, "change: a setting that restarts all servers", 0, _ => UpAsync(160));
+        await UpAsync(160);
+        await ThroughAsync(trial, "change: a setting that restarts all servers", 0, _ => UpAsync(128));
         await ThroughAsync(
             trial, "fault: the master's pod is deleted", 0, master => Project.DeletePodsAsync(master));
         await ThroughAsync(trial, "fault: the master's process is killed", trial.MayBeLost, async master =>

@@ -167,7 +167,7 @@ public sealed class SentinelJourney(Journey.State state) : Journey(state)
         var before = await MembersAsync();
         var master = await Set.MasterAsync();
         var uid = await Project.UidAsync(master);
-        Project.Set($"{Name}.resources.memory", "160Mi");
+        Project.Set($"{Name}.config.databases", "32");
 
         // Replication goes on, so the replicas stay ready, as in the first seconds of a real partition.
         CliResult stopped;

@@ -107,6 +107,7 @@ internal static class SettingValues
     private static readonly (string Pattern, string[] Values)[] s_pods =
     [
         ("*abels", ["{ team: shop }", "{ team: search, tier: data }"]),
+        ("pod.annotations", ["{ example.org/owner: shop }", "{ redisinfra.io/restart: once }"]),
         ("*nnotations", ["{ example.org/owner: shop }"]),
         ("pod.pullPolicy", ["IfNotPresent", "Always"]),
         ("pod.nodeSelector", ["{ kubernetes.io/os: linux }"]),

@@ -142,8 +142,8 @@ public sealed partial class FolderTests : AgentTest
         await Pod.UntilAsync(async () => (await DescribeAsync(Pod)).Record?.Needs?.Keys == 500, Deadline);
         await StopAsync(Pod);
 
-        var config = ServerConfig.Render(new RedisStorage.Claims(), new RedisPersistence(), Pod.Values);
-        await Pod.CreateAsync($"{config}\nmaxmemory 9mb\n", Deadline);
+        Pod.Budget = "maxmemory 9mb";
+        await Pod.CreateAsync(new RedisPersistence(), Deadline);
 
         await Pod.UntilLoggedAsync("the folder has 500 keys", Deadline);
         Assert.False(await Pod.IsReadyAsync(Deadline));

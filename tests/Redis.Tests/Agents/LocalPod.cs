@@ -43,6 +43,9 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public ServerConfigValues Values =>
         new(Quantity.Parse("256Mi"), 50, ImmutableDictionary<string, string>.Empty, Modules);
 
+    /// <summary>What the annotation of the next pod has; null for the budget of <see cref="Values"/>.</summary>
+    public string? Budget { get; set; }
+
     /// <summary>More lines of redis.conf.</summary>
     public string Config { get; init; } = "";
 
@@ -116,6 +119,14 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         await KillAsync(cancellationToken);
     }
 
+    /// <summary>Unlike in a real pod, the budget has the declared percentage.</summary>
+    public static string BudgetOf(ServerConfigValues values)
+    {
+        var conf = new RedisConf();
+        conf.Budget(values);
+        return $"{conf}{values.Declared.ConfigLine}";
+    }
+
     /// <summary>Starts a new pod of a single server.</summary>
     public Task CreateAsync(RedisPersistence persistence, CancellationToken cancellationToken) => CreateAsync(
         Config + ServerConfig.Render(new RedisStorage.Claims(), persistence, Values), cancellationToken);
@@ -128,6 +139,8 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
             Directory.CreateDirectory(PathOf(folder));
         Array.ForEach(Directory.GetFiles(PathOf(PodLayout.RunFolder)), File.Delete);
         File.Delete(PathOf("/log"));
+        if (Kind is not (ServerKind.Sentinel or ServerKind.Proxy))
+            Environment[PodLayout.MemoryBudget] = Budget ?? BudgetOf(Values);
         MountAgent();
         if (_versions == 0)
             Mount();

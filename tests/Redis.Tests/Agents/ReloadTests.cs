@@ -111,12 +111,41 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
         await Pod.UntilReadyAsync(true, Deadline);
         Assert.Equal($"{192 << 20}", await SettingsAsync("maxmemory"));
 
-        await CallAsync(new AgentCall.LowerMaxMemory());
+        await CallAsync(new AgentCall.LowerMaxMemory(64 << 20));
         Assert.Equal($"{64 << 20}", await SettingsAsync("maxmemory"));
         Assert.Empty(await DriftAsync());
 
         string MountShare(int percent) =>
             Pod.Mount(settings: LiveSettings.ShareOf(Pod.Values with { MaxMemoryPercent = percent }));
+    }
+
+    /// <summary>The pod has 256 MiB with a maxmemory of 128 MiB. The default for 1 GiB is 45 %.</summary>
+    [Theory]
+    [InlineData(null)]
+    [InlineData(25)]
+    [InlineData(10)]
+    public async Task Budget_ForAHigherLimit_OnlyAppliesWhenThePodHasGrown_AndOutlastsTheServer(int? percent)
+    {
+        await StartAsync();
+        var grown = Pod.Values with { Memory = Quantity.Parse("1Gi"), MaxMemoryPercent = percent };
+        var declared = grown.Budget.Data;
+
+        await ReloadAsync(Pod.Mount(settings: percent is null ? "" : LiveSettings.ShareOf(grown)));
+        Assert.Equal($"{128 << 20}", await SettingsAsync("maxmemory"));
+        if (declared < 128 << 20)
+            await CallAsync(new AgentCall.LowerMaxMemory(declared));
+        Assert.Equal($"{Math.Min(declared, 128 << 20)}", await SettingsAsync("maxmemory"));
+
+        await CallAsync(new AgentCall.GrowMemory(grown.PodBudget));
+        Assert.Equal($"{declared}", await SettingsAsync("maxmemory"));
+        Assert.Equal($"{grown.Budget.Clients}", await SettingsAsync("maxmemory-clients"));
+        Assert.Empty(await DriftAsync());
+
+        Signals.KillGroup(Pod.Server!);
+        await Pod.UntilReadyAsync(false, Deadline);
+        Pod.StartServer();
+        await Pod.UntilReadyAsync(true, Deadline);
+        Assert.Equal($"{declared}", await SettingsAsync("maxmemory"));
     }
 
     [Fact]

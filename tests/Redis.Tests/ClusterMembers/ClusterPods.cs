@@ -71,8 +71,11 @@ internal sealed class ClusterPods : IAsyncDisposable
 
     /// <summary>Members see each other at the addresses from which they connect.</summary>
     public static string Config(LocalPod pod, RedisPersistence persistence, TimeSpan nodeTimeout) =>
-        $"bind-source-addr {pod.Address}\nenable-debug-command yes\n" + RedisClusterConfig.Render(
+        $"bind-source-addr {pod.Address}\nenable-debug-command yes\n" + Render(
             new RedisClusterArgs { Server = { Persistence = persistence }, NodeTimeout = nodeTimeout }, pod.Values);
+
+    public static string Render(RedisClusterArgs args, ServerConfigValues values) => ServerConfig.Render(
+        args.Server.Storage, args.Server.Persistence, values, conf => RedisClusterConfig.AddCluster(conf, args));
 
     public LocalPod Of(int shard, int index) => All[(2 * shard) + index];
 

@@ -61,7 +61,7 @@ public sealed class ReplyLimitTests : IAsyncLifetime
     private async Task SetLimitsAsync()
     {
         var conf = new RedisConf();
-        conf.Memory(new ServerConfigValues(Quantity.Parse("256Mi"), null, [], []) { IsBehindTwemproxy = true });
+        conf.Budget(new ServerConfigValues(Quantity.Parse("256Mi"), null, [], []) { IsBehindTwemproxy = true });
         conf.Line("maxmemory-policy", "allkeys-lru");
         foreach (var (directive, value) in ConfigText.Settings($"{conf}"))
         {

@@ -58,7 +58,7 @@ public sealed class DirectiveSweepTests
         {
             Databases = [0],
             Render = (member, values) => $"bind-source-addr {member.Address}\n"
-                + RedisClusterConfig.Render(args, values),
+                + ClusterPods.Render(args, values),
             SettleAsync = async () =>
             {
                 await pods.UntilReadyAsync(members);
@@ -80,7 +80,7 @@ public sealed class DirectiveSweepTests
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         await using var pod = new LocalPod(version) { Kind = ServerKind.TestPod };
         var values = pod.Values with { RestartDirectives = DirectivesOf(version, round: 1, BackupTopology.Cluster) };
-        var config = RedisClusterConfig.Render(new(), values);
+        var config = ClusterPods.Render(new(), values);
 
         await pod.CreateAsync(config, deadline.Token);
 
@@ -259,6 +259,7 @@ public sealed class DirectiveSweepTests
         private async Task StartAsync(LocalPod member)
         {
             var values = member.Values with { RestartDirectives = LiveSettings.RestartDirectives(_directives) };
+            member.Budget = LocalPod.BudgetOf(values);
             await member.CreateAsync(Render(member, values), deadline);
             await member.UntilAsync(
                 () => Task.FromResult(member.Server!.HasExited || member.Log.Contains("Ready to accept")), deadline);

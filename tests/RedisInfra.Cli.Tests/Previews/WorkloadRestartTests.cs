@@ -16,6 +16,7 @@ public sealed class WorkloadRestartTests
     private const string Component = "urn:pulumi:dev::shop::redisinfra:index:RedisStandalone";
     private const string Plain = "{'metadata':{'labels':{'app':'cache'}},'spec':{}}";
     private const string Labelled = "{'metadata':{'labels':{'app':'cache','team':'shop'}},'spec':{}}";
+    private const string Pinned = "{'metadata':{'labels':{'app':'cache'}},'spec':{'hostname':'a'}}";
     private const string Tolerant = "{'metadata':{'labels':{'app':'cache'}},'spec':{'tolerations':[{'key':'spot'}]}}";
     private const string Restarted =
         "{'metadata':{'labels':{'app':'cache'},'annotations':{'kubectl.kubernetes.io/restartedAt':'now'}},'spec':{}}";
@@ -34,10 +35,11 @@ public sealed class WorkloadRestartTests
     }
 
     [Theory]
-    [InlineData(Plain, Plain, "update", Plain, Labelled, "labels")] // A transform is added,
-    [InlineData(Plain, Labelled, "same", Labelled, Labelled, "labels")] // hasn't reached the pod,
-    [InlineData(Plain, Labelled, "update", Labelled, Plain, null)] // and is removed again.
-    [InlineData(Labelled, Labelled, "update", Labelled, Plain, "labels")]
+    [InlineData(Plain, Plain, "update", Plain, Pinned, "hostname")] // A transform is added,
+    [InlineData(Plain, Pinned, "same", Pinned, Pinned, "hostname")] // hasn't reached the pod,
+    [InlineData(Plain, Pinned, "update", Pinned, Plain, null)] // and is removed again.
+    [InlineData(Pinned, Pinned, "update", Pinned, Plain, "hostname")]
+    [InlineData(Plain, Plain, "update", Plain, Labelled, null)]
     [InlineData(Tolerant, Tolerant, "update", Plain, Plain, "tolerations")]
     [InlineData(Tolerant, Tolerant, "same", Plain, Plain, null)]
     [InlineData(Tolerant, Tolerant, "update", Plain, Tolerant, null)]
@@ -108,7 +110,7 @@ public sealed class WorkloadRestartTests
         AddStep("same", "redisinfra:index:DataCheck", inputs.DeepClone(), inputs);
         var clusters = new Dictionary<string, KubernetesSettings> { ["cache"] = new("prod", null, null, null, true) };
         return new RestartLosses(_cluster.Environment(), clusters)
-            .AddToAsync(new(), Preview(Kinds.StatefulSet, Plain, Plain, "update", Plain, Labelled), default);
+            .AddToAsync(new(), Preview(Kinds.StatefulSet, Plain, Plain, "update", Plain, Pinned), default);
     }
 
     private PreviewDocument Preview(string kind, string pod, string live, string op, string old, string declared)

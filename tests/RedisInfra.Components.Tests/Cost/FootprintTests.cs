@@ -133,8 +133,10 @@ public sealed partial class FootprintTests
             case "PersistentVolumeClaim":
                 return Totals.Zero with { NfsVolumes = 1 };
             case "DataCheck" when SpecJson.Read<DataCheckSpec>(SpecOf(request)) is { MaxMemory: > 0 } servers:
-                var files = run.Mocks.Requests.Select(other => other.Inputs.GetValueOrDefault("files"));
-                var configured = MaxMemory().Matches(JsonSerializer.Serialize(files));
+                // A declared share is in the mounted settings, and the default in the pod template.
+                var inputs = run.Mocks.Requests.Select(
+                    other => other.Inputs.GetValueOrDefault("files") ?? other.Inputs.GetValueOrDefault("spec"));
+                var configured = MaxMemory().Matches(JsonSerializer.Serialize(inputs));
                 Assert.Contains($"{servers.MaxMemory}", configured.Select(line => line.Value));
                 return Totals.OfShards(servers.Masters, servers.MaxMemory);
             default:
@@ -145,6 +147,6 @@ public sealed partial class FootprintTests
     private static JsonObject SpecOf(MockResourceArgs request) =>
         JsonSerializer.SerializeToNode(request.Inputs["spec"])!.AsObject();
 
-    [GeneratedRegex(@"(?<=(\\n|;)maxmemory )\d+")]
+    [GeneratedRegex(@"(?<=["";]maxmemory )\d+")]
     private static partial Regex MaxMemory();
 }

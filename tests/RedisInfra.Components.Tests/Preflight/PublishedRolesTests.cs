@@ -13,7 +13,8 @@ public sealed class PublishedRolesTests
     {
         var published = Read<V1Role>("role.yaml").Rules.Where(rule => rule.ApiGroups is not ["monitoring.coreos.com"]);
 
-        Assert.Equal(PublishedRoles.Role.Add(PublishedRoles.Certificates).Select(Text), published.Select(Text));
+        AccessRule[] optional = [new("", ["pods/resize"], ["patch"]), PublishedRoles.Certificates];
+        Assert.Equal(PublishedRoles.Role.AddRange(optional).Select(Text), published.Select(Text));
     }
 
     [Fact]

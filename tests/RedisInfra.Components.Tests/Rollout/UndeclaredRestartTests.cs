@@ -21,11 +21,11 @@ public sealed class UndeclaredRestartTests
     };
 
     [Theory, Topologies]
-    public async Task Up_TransformLabelsThePods_RestartsThemOnce(string topology)
+    public async Task Up_TransformChangesThePods_RestartsThemOnce(string topology)
     {
         var stack = await DeployAsync(topology);
 
-        stack.Transform = Label("shop");
+        stack.Transform = Prioritize("shop");
         (await stack.UpAsync()).Says("restarted, one after another");
 
         stack.Updated.Clear();
@@ -39,7 +39,7 @@ public sealed class UndeclaredRestartTests
     {
         var stack = await DeployAsync(topology, $"{Ephemeral}, {settings}");
         var pods = PodsOf(stack);
-        stack.Transform = Label("shop");
+        stack.Transform = Prioritize("shop");
         await RefusalAsync(stack);
 
         stack.Transform = null;
@@ -53,14 +53,14 @@ public sealed class UndeclaredRestartTests
     public async Task Up_CodeOfTheRefusal_AllowsThisRestartAndNoOther(string topology, string settings)
     {
         var stack = await DeployAsync(topology, $"{Ephemeral}, {settings}");
-        stack.Transform = Label("shop");
+        stack.Transform = Prioritize("shop");
         var consent = ConsentIn(await RefusalAsync(stack));
         Assert.Equal(consent, ConsentIn(await RefusalAsync(stack)));
 
         (await stack.UpAsync(consent)).Says("restarted");
 
         var pods = PodsOf(stack);
-        stack.Transform = Label("search");
+        stack.Transform = Prioritize("search");
         Assert.NotEqual(consent, ConsentIn(await RefusalAsync(stack, consent)));
         Assert.Equal(pods, PodsOf(stack));
     }
@@ -86,13 +86,13 @@ public sealed class UndeclaredRestartTests
     [Fact]
     public async Task Up_SettingDeclaresWhatATransformHasAdded_NeedsNoConsent()
     {
-        var stack = new FakeStack("standalone", Ephemeral) { Transform = Label("shop") };
+        var stack = new FakeStack("standalone", Ephemeral) { Transform = Prioritize("shop") };
         stack.Servers.KeepsRevisions = true;
         await stack.UpAsync();
         var pods = PodsOf(stack);
 
         stack.Transform = null;
-        await stack.UpAsync("pod: { labels: { team: shop } }");
+        await stack.UpAsync("pod: { priorityClass: shop }");
 
         Assert.Equal(pods, PodsOf(stack));
     }
@@ -134,7 +134,8 @@ public sealed class UndeclaredRestartTests
         return refusal.Message;
     }
 
-    private static Action<JsonNode> Label(string team) => template => template["metadata"]!["labels"]!["team"] = team;
+    private static Action<JsonNode> Prioritize(string name) =>
+        template => template["spec"]!["priorityClassName"] = name;
 
     private static List<string?> PodsOf(FakeStack stack) =>
         [.. stack.Cluster.OfKind(Kinds.Pod).Select(pod => pod.Uid())];

@@ -5,6 +5,7 @@ using Pulumi;
 using Pulumi.Kubernetes;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Testing;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Rollout;
@@ -67,6 +68,23 @@ public sealed class TransformGuardTests
 
         refusal.Message.Says("RI2015 ", $"changes {path} of StatefulSet cache-shard-");
         Assert.DoesNotContain(mocks.Requests, request => request.Type == StatefulSet);
+    }
+
+    /// <summary>Without its budget, a server would have no maxmemory.</summary>
+    [Fact]
+    public async Task Transformation_ReplacesTheAnnotationsOfPods_IsRefused()
+    {
+        const string Path = "spec.template.metadata.annotations";
+        var options = With(child =>
+        {
+            if (child.Args is StatefulSetArgs set)
+                Change(set, Path);
+        });
+
+        var refusal = await Assert.ThrowsAnyAsync<Exception>(
+            () => RunAsync(new RecordingMocks(), () => { _ = new RedisStandalone("cache", new(), options); }));
+
+        refusal.Message.Says("RI2015 ", $"changes {Path} of StatefulSet cache");
     }
 
     /// <summary>A transform runs in the engine, so the program only sees its result.</summary>
@@ -165,6 +183,8 @@ public sealed class TransformGuardTests
                 spec.Ordinals = new StatefulSetOrdinalsArgs { Start = 1 };
             if (path == "spec.updateStrategy")
                 spec.UpdateStrategy = null;
+            if (path == "spec.template.metadata.annotations")
+                spec.Template = new PodTemplateSpecArgs { Spec = spec.Template.Apply(template => template.Spec!) };
             return spec;
         });
     }

@@ -36,6 +36,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>What the server is.</summary>
     public ServerKind Kind { get; init; }
 
+    /// <summary>The lines that follow from the memory limit; "" for a Sentinel.</summary>
+    public string Budget { get; init; } = "";
+
     /// <summary>The name by which other servers reach it.</summary>
     public string Host { get; init; } = "";
 
@@ -127,6 +130,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 masteruser {PodLayout.ReplicaUser}
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
+            Budget,
             State.MemoryShare ?? "",
             Access.Settings,
             // The agent lifts this fence when no replica can have replaced the server unnoticed.
@@ -147,11 +151,11 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
 
     /// <summary>
     /// The users that lose a password, or are switched off. Redis only closes the connections of a deleted user,
-    /// and doesn't know with which password a client has logged in.
+    /// and doesn't know with which password a client has logged in. The agent's line has its password in clear, and
+    /// that never changes.
     /// </summary>
     public IEnumerable<string> UsersThatLoseAPassword(ServerSetup now) =>
         from user in RulesByUser
-        // The agent's line has its password in clear, and that never changes.
         where user.Key != AgentUser && now.Users.ContainsKey(user.Key)
         let accepted = PasswordsIn(user.Value)
         let before = PasswordsIn(now.Users[user.Key].Split(' ')[2..])
@@ -211,7 +215,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
 
     private Dictionary<string, string> Settings()
     {
-        var settings = ConfigText.Settings($"{State.MemoryShare}\n{Access.Settings}");
+        var settings = ConfigText.Settings($"{Budget}\n{State.MemoryShare}\n{Access.Settings}");
         if (Access.PeerPassword != "")
             settings[Kind == ServerKind.Sentinel ? "auth-pass" : "masterauth"] = Access.PeerPassword;
         return settings;

@@ -45,6 +45,9 @@ public sealed record ServerState(string Password) : IDocument
     /// </summary>
     public Conversion Conversion { get; init; }
 
+    /// <summary>The budget since the pod has grown in place; null if it hasn't.</summary>
+    public string? GrownBudget { get; init; }
+
     /// <summary>The lines of the <see cref="Contract.Memory.MemoryShare"/> that applies; null in a new pod.</summary>
     public string? MemoryShare { get; init; }
 
@@ -87,6 +90,7 @@ public sealed record ServerState(string Password) : IDocument
     {
         Certificates = Certificates,
         AddedPasswords = AddedPasswords,
+        GrownBudget = GrownBudget,
         MemoryShare = MemoryShare,
         Roster = Roster,
     };

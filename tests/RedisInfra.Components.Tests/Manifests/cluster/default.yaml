@@ -296,13 +296,7 @@ files:
     # Replication. Replicas copy without a delay.
     repl-diskless-sync-delay 0
 
-    # Memory: the parts of the limit of 512Mi.
-    maxmemory 241591910
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
-    proto-max-bulk-len 241591910
-    repl-backlog-size 16777216
-    # memory-limit 536870912 On 188543951
+    # Memory: the agent adds the budget for the limit of this pod. Its guard is On.
 
     # Persistence.
     dir /data
@@ -484,7 +478,15 @@ spec:
   serviceName: cache-nodes
   template:
     metadata:
-      annotations: {redisinfra.io/config-digest: (digest)}
+      annotations:
+        redisinfra.io/config-digest: (digest)
+        redisinfra.io/memory-budget: |-
+          maxmemory 241591910
+          maxmemory-clients 53687091
+          client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+          proto-max-bulk-len 241591910
+          repl-backlog-size 16777216
+          # memory-limit 536870912 On 188543951
       labels:
         app.kubernetes.io/component: node
         app.kubernetes.io/instance: cache
@@ -552,6 +554,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
         - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+        - {name: MEMORY_BUDGET, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['redisinfra.io/memory-budget']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -643,7 +646,15 @@ spec:
   serviceName: cache-nodes
   template:
     metadata:
-      annotations: {redisinfra.io/config-digest: (digest)}
+      annotations:
+        redisinfra.io/config-digest: (digest)
+        redisinfra.io/memory-budget: |-
+          maxmemory 241591910
+          maxmemory-clients 53687091
+          client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+          proto-max-bulk-len 241591910
+          repl-backlog-size 16777216
+          # memory-limit 536870912 On 188543951
       labels:
         app.kubernetes.io/component: node
         app.kubernetes.io/instance: cache
@@ -711,6 +722,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
         - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+        - {name: MEMORY_BUDGET, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['redisinfra.io/memory-budget']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -802,7 +814,15 @@ spec:
   serviceName: cache-nodes
   template:
     metadata:
-      annotations: {redisinfra.io/config-digest: (digest)}
+      annotations:
+        redisinfra.io/config-digest: (digest)
+        redisinfra.io/memory-budget: |-
+          maxmemory 241591910
+          maxmemory-clients 53687091
+          client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+          proto-max-bulk-len 241591910
+          repl-backlog-size 16777216
+          # memory-limit 536870912 On 188543951
       labels:
         app.kubernetes.io/component: node
         app.kubernetes.io/instance: cache
@@ -870,6 +890,7 @@ spec:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
         - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+        - {name: MEMORY_BUDGET, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['redisinfra.io/memory-budget']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}

@@ -395,13 +395,7 @@ files:
     # The lag up to which a replica counts for min-replicas-to-write, which is a live setting.
     min-replicas-max-lag 10
 
-    # Memory: the parts of the limit of 512Mi.
-    maxmemory 241591910
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
-    proto-max-bulk-len 241591910
-    repl-backlog-size 16777216
-    # memory-limit 536870912 On 188543951
+    # Memory: the agent adds the budget for the limit of this pod. Its guard is On.
 
     # Persistence.
     dir /data
@@ -830,7 +824,15 @@ spec:
   serviceName: cache-nodes
   template:
     metadata:
-      annotations: {redisinfra.io/config-digest: (digest)}
+      annotations:
+        redisinfra.io/config-digest: (digest)
+        redisinfra.io/memory-budget: |-
+          maxmemory 241591910
+          maxmemory-clients 53687091
+          client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+          proto-max-bulk-len 241591910
+          repl-backlog-size 16777216
+          # memory-limit 536870912 On 188543951
       labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
     spec:
       affinity:
@@ -880,6 +882,7 @@ spec:
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: MASTER_NAME, value: cache}
+        - {name: MEMORY_BUDGET, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['redisinfra.io/memory-budget']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}

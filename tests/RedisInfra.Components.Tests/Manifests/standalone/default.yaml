@@ -185,13 +185,7 @@ files:
     port 6379
     protected-mode no
 
-    # Memory: the parts of the limit of 512Mi.
-    maxmemory 241591910
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
-    proto-max-bulk-len 241591910
-    repl-backlog-size 16777216
-    # memory-limit 536870912 On 188543951
+    # Memory: the agent adds the budget for the limit of this pod. Its guard is On.
 
     # Persistence.
     dir /data
@@ -339,7 +333,15 @@ spec:
   serviceName: cache-nodes
   template:
     metadata:
-      annotations: {redisinfra.io/config-digest: (digest)}
+      annotations:
+        redisinfra.io/config-digest: (digest)
+        redisinfra.io/memory-budget: |-
+          maxmemory 241591910
+          maxmemory-clients 53687091
+          client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+          proto-max-bulk-len 241591910
+          repl-backlog-size 16777216
+          # memory-limit 536870912 On 188543951
       labels:
         app.kubernetes.io/component: node
         app.kubernetes.io/instance: cache
@@ -378,6 +380,7 @@ spec:
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
+        - {name: MEMORY_BUDGET, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['redisinfra.io/memory-budget']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
