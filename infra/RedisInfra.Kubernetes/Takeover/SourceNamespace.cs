@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
 
@@ -41,6 +43,10 @@ public static class SourceNamespace
         var balancers = service.Status?.LoadBalancer?.Ingress ?? [];
         // Argo CD and Flux mark their objects with a label, an annotation or a finalizer, depending on their settings.
         var metadata = $"{json["metadata"]}";
+        var hasTheirMarks = metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/");
+        // The only other Services that our provider writes are the stable IPs of single pods.
+        var isAlias = service.GetAnnotation(DeclaredObject.WrittenAnnotation) is not null
+            && !spec.Selector.OrEmpty().ContainsKey(StatefulSetPods.NameLabel);
         return new(service.Name(), spec.Selector.OrEmpty(), [.. ports])
         {
             Labels = service.Labels().OrEmpty(),
@@ -50,7 +56,9 @@ public static class SourceNamespace
             ClusterIps = [.. spec.ClusterIPs ?? []],
             LoadBalancerHosts = [.. balancers.Select(ingress => ingress.Ip ?? ingress.Hostname).OfType<string>()],
             ExternalName = spec.ExternalName,
-            IsSynced = metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"),
+            IsAlias = isAlias,
+            // A takeover leaves such annotations on an alias, so that it isn't pruned.
+            IsSynced = hasTheirMarks && !isAlias,
             PortManifests = [.. (json["spec"]?["ports"] as JsonArray ?? []).OfType<JsonObject>()],
         };
     }

@@ -14,8 +14,9 @@ public static class SuccessorAdvice
         var alias = oldNamespace is null ? name : $"{oldNamespace}/{name}";
         var elsewhere = oldNamespace is null ? "" : $", namespace: {oldNamespace}, allowClientChanges: true";
         return $"A successor takes over the keys and the clients with a short pause: copy the declaration under a new "
-            + $"name, with {change}, `serviceAliases: [ {alias} ]` and "
+            + $"name, with {change}, `serviceAliases: [ {alias} ]` beside any aliases that it has, and "
             + $"`takeover: {{ deployment: {name}{elsewhere}, rehearse: true }}`, set `keepServices: true` on {name}, "
-            + "and follow " + Docs.Link("docs/how-to/take-over.md#change-the-topology");
+            + "give a Sentinel set its old masterName, and follow "
+            + Docs.Link("docs/how-to/take-over.md#change-the-topology");
     }
 }

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal static class WrittenContent
 {
-    public const string Annotation = "redisinfra.io/written";
+    public const string Annotation = DeclaredObject.WrittenAnnotation;
 
     /// <summary>Annotations are shown where the data of a Secret is hidden, so each guess has to be slow.</summary>
     private const int DigestIterations = 50_000;

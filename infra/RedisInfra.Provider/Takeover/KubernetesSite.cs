@@ -133,7 +133,8 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         if (takesServices && Secrets is { } secrets && !await secrets.KeepsServicesAsync(cancellationToken))
         {
             refusals.Add(TakeoverErrors.ServiceNotSwitchable.At(
-                Request.Target.Name, $"The switched Services would be deleted together with {Request.Deployment}.",
+                Request.Target.Name,
+                $"Until an update has applied keepServices, removing {Request.Deployment} deletes its Services.",
                 remedy: $"Set keepServices on {Request.Deployment}, and run up while takeover.rehearse is still set."));
         }
 

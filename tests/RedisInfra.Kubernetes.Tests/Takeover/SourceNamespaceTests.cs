@@ -27,6 +27,17 @@ public sealed class SourceNamespaceTests
     }
 
     [Fact]
+    public void ReadService_ThatATakeoverHasSwitched_IsAnAlias_AndNotSynced()
+    {
+        var service = SourceNamespace.ReadService(JsonNode.Parse("""
+            { "metadata": { "name": "old",
+                "annotations": { "argocd.argoproj.io/sync-options": "Prune=false", "redisinfra.io/written": "x" } } }
+            """)!.AsObject());
+
+        Assert.True(service is { IsAlias: true, IsSynced: false });
+    }
+
+    [Fact]
     public void ReadPod_OfAStatefulSet_HasItsAddressesPortsAndSecrets()
     {
         var pod = SourceNamespace.ReadPod(JsonNode.Parse("""

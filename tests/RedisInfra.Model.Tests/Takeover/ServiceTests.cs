@@ -164,6 +164,15 @@ public class ServiceTests
         Assert.Contains("the Service old isn't in serviceAliases", Assert.Single(found.Notes));
     }
 
+    [Fact]
+    public void Check_AnAliasOfThePredecessorIsForgotten_IsRefused()
+    {
+        var directory = s_directory with { Services = [Service(Redis) with { IsAlias = true }] };
+        var rules = new ClientRules(new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), directory, []);
+
+        Assert.Contains("the alias old would stay", Assert.Single(rules.Check(needsOtherCa: false).Refusals).Text);
+    }
+
     private static AliasPlan Plan(ServiceInfo service, bool? isTls = false) =>
         new(s_routes, ("shop", "old"), service, isTls);
 

@@ -16,6 +16,9 @@ public sealed record DeclaredObject(string Kind, string Name)
     /// <summary>The annotation of an alias with the pods from which up has switched it away, without a fence.</summary>
     public const string FormerPodsAnnotation = "redisinfra.io/former-pods";
 
+    /// <summary>The annotation of an object that our provider has written, and not Pulumi's.</summary>
+    public const string WrittenAnnotation = "redisinfra.io/written";
+
     /// <summary>The object's namespace; null for the deployment's namespace, and for a cluster-wide kind.</summary>
     public string? Namespace { get; init; }
 

@@ -17,6 +17,11 @@ public sealed record ClientRules(
 
     private IEnumerable<ServiceInfo> SwitchedServices => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
 
+    /// <summary>The Services that would still lead to the source after the switch.</summary>
+    private IEnumerable<ServiceInfo> ForgottenServices => Directory.ServicesOf(Source)
+        .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name))
+        .Select(name => Directory.Service(name)!);
+
     /// <param name="needsOtherCa">Whether clients use TLS, and wouldn't trust the deployment's certificate.</param>
     public ClientFindings Check(bool needsOtherCa)
     {
@@ -43,13 +48,20 @@ public sealed record ClientRules(
             yield return TakeoverErrors.ServiceNotSwitchable.At(
                 Request.Target.Name, $"The Service {alias} can't be switched: {reason}.");
         }
+
+        // An alias only exists for its clients, and no update could switch it later.
+        foreach (var alias in ForgottenServices.Where(service => service.IsAlias))
+        {
+            yield return TakeoverErrors.ServiceNotSwitchable.At(
+                Request.Target.Name, $"Clients of the alias {alias.Name} would stay at servers that refuse writes.",
+                remedy: "Add it to serviceAliases. If no client uses it, remove it from the old deployment first.");
+        }
     }
 
     private IEnumerable<string> Notes()
     {
-        var aliased = Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name);
-        foreach (var name in Directory.ServicesOf(Source).Except(aliased))
-            yield return $"the Service {name} isn't in serviceAliases, so its clients stay at the old servers";
+        foreach (var name in ForgottenServices.Where(service => !service.IsAlias).Select(service => service.Name))
+            yield return $"the Service {name} isn't in serviceAliases, so its clients can't write after the switch";
         if (SwitchedServices.Any(service => service.IsSynced))
             yield return "Argo CD or Flux manages a Service. Stop its sync first, or it reverts the Service";
         foreach (var service in SwitchedServices.Where(LeadsToUnknownProxies))

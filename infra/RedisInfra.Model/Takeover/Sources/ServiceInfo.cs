@@ -26,6 +26,9 @@ public sealed record ServiceInfo(
     /// <summary>The DNS name for which it is an alias; null for a Service of another type.</summary>
     public string? ExternalName { get; init; }
 
+    /// <summary>Whether a deployment of RedisInfra has it in its serviceAliases.</summary>
+    public bool IsAlias { get; init; }
+
     /// <summary>Whether Argo CD or Flux manages it.</summary>
     public bool IsSynced { get; init; }
 
