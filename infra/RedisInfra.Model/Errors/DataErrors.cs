@@ -17,8 +17,8 @@ public static class DataErrors
         "RI4802",
         Text: "Servers without a volume would restart, and lose their keys.",
         Cause: "The new replicas only copy the keys after that restart.",
-        Remedy: "Add the replicas in an up of their own first. Without an AOF, replicas also raise the default "
-            + "maxmemory, which needs a restart: set memoryGuard to false for that up, and remove it afterwards.");
+        Remedy: "Add the replicas in an up of their own first. Without an AOF, they can raise the default "
+            + "maxmemory, which needs a restart. Only if that up is refused too, set memoryGuard to false for it.");
 
     public static readonly DiagnosticDescriptor TooLittleMemory = new(
         "RI4803",

@@ -53,6 +53,8 @@ public static class RolloutErrors
         "RI4679",
         Text: "A pod can't get more memory or CPU on its node. The servers keep serving.",
         Cause: "",
-        Remedy: "Make room on the node and run up again, or roll back the change. To restart the pods instead, which "
-            + "may move them to other nodes, give `redisinfra.io/restart` a new value in pod.annotations.");
+        Remedy: "Make room on the node and run up again, or roll back the change, which restarts the shards that have "
+            + "already grown. If another node has room and can mount the volume, a new value for "
+            + "`redisinfra.io/restart` in pod.annotations restarts the pods instead. Without such a node, the "
+            + "restarted server stays down.");
 }

@@ -29,7 +29,7 @@ public sealed record Diagnostic(
     {
         var location = Argument is null ? Where : $"{Where}: {Argument}";
         var sentences = new[] { Cause, Remedy }.Where(part => part.Length > 0).Aggregate(Text, Append);
-        return $"{Code} {location}: {sentences}";
+        return location == "" ? $"{Code} {sentences}" : $"{Code} {location}: {sentences}";
     }
 
     /// <summary>Whether the finding was created by <paramref name="descriptor"/>.</summary>

@@ -28,7 +28,7 @@ internal sealed class AdmissionCheck(ClientAdmission admission)
         report.Warn(
             verdicts[Verdict.UnknownAddress],
             names => $"the NetworkPolicy may block the clients at {names}, where no pod is known. Nodes and clients "
-                + "outside of Kubernetes need a cidr in the setting clients");
+                + "outside of Kubernetes need a cidr in the setting clients, which must then name this namespace too");
         report.Warn(
             verdicts[Verdict.PodInCidr],
             names => $"only a cidr admits {names}, and some network plugins don't apply a cidr to pods. Add the "
