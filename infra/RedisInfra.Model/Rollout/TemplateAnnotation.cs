@@ -26,7 +26,7 @@ public static class TemplateAnnotation
         && other?.StartsWith(digest[..FixedDigestLength], StringComparison.Ordinal) is true;
 
     /// <summary>
-    /// Whether a label or an annotation only changes with a restart. Kubernetes refuses to change those of AppArmor.
+    /// Whether a label or an annotation only changes with a restart. AppArmor annotations are immutable in a pod.
     /// </summary>
     public static bool IsFixed(string key) =>
         (key.StartsWith("redisinfra.io/", StringComparison.Ordinal) && key != BudgetKey)
