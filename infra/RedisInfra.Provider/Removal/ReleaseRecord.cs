@@ -14,32 +14,25 @@ namespace RedisInfra.Provider.Removal;
 /// </summary>
 internal sealed class ReleaseRecord(ProviderEnvironment environment, KubernetesSettings settings)
 {
-    private KubeObjectRef Address => settings.AddressOf("ConfigMap", PodReleases.Role);
+    private readonly OwnConfigMap _configMap = new(environment, settings, PodReleases.Role);
 
     public async Task<PodReleases> ReadAsync(CancellationToken cancellationToken)
     {
-        var client = await environment.OpenKubernetes(settings, cancellationToken);
-        var found = await client.GetAsync(Address, cancellationToken);
+        var found = await _configMap.ReadAsync(cancellationToken);
         return PodReleases.Parse(found?.As<V1ConfigMap>().Data ?? new Dictionary<string, string>());
     }
 
     /// <summary>
     /// Changes some entries, and removes those without a value. The drains of several pools may do that at once.
     /// </summary>
-    public Task ChangeAsync(IEnumerable<(string Key, string? Value)> entries, CancellationToken cancellationToken) =>
-        KubernetesFailures.ExplainAsync(Address.DisplayName, "The ConfigMap couldn't be changed", async () =>
-        {
-            var data = new JsonObject();
-            foreach (var (key, value) in entries)
-                data[key] = value;
-            if (data.Count == 0)
-                return;
-
-            var client = await environment.OpenKubernetes(settings, cancellationToken);
-            await EnsureAsync(client, cancellationToken);
-            var patch = new JsonObject { ["data"] = data };
-            await client.PatchAsync("v1", Address.Kind, null, Address.Name, patch, null, cancellationToken);
-        });
+    public async Task ChangeAsync(IEnumerable<(string Key, string? Value)> entries, CancellationToken cancellationToken)
+    {
+        var data = new JsonObject();
+        foreach (var (key, value) in entries)
+            data[key] = value;
+        if (data.Count > 0)
+            await _configMap.PatchAsync(new JsonObject { ["data"] = data }, cancellationToken);
+    }
 
     /// <summary>Lets <c>destroy</c> remove a new deployment whose first update doesn't reach its HealthCheck.</summary>
     public async Task BeginAsync(CancellationToken cancellationToken)
@@ -80,20 +73,5 @@ internal sealed class ReleaseRecord(ProviderEnvironment environment, KubernetesS
             settings.Deployment ?? "",
             remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
                 + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
-    }
-
-    private async Task EnsureAsync(IKubeClient client, CancellationToken cancellationToken)
-    {
-        var found = await client.GetAsync(Address, cancellationToken);
-        if (found is null)
-        {
-            var manifest = Address.With(DeploymentLabels.Common(settings), "data", new JsonObject());
-            await client.WriteAsync(manifest, settings, cancellationToken);
-        }
-        else if (!DeploymentLabels.IsOf(found, settings))
-        {
-            throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                Address.DisplayName, "The ConfigMap already exists, and doesn't have the labels of this deployment."));
-        }
     }
 }
