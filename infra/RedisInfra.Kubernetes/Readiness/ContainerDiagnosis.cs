@@ -54,7 +54,7 @@ internal static class ContainerDiagnosis
         if (exit?.Reason is not (null or "" or "Error"))
             text += $" ({exit.Reason})";
         if (!string.IsNullOrEmpty(exit?.Message))
-            text += $": {KubeErrors.OneLine(exit.Message)}";
+            text += $": {KubeErrors.OneLine(ServerLog.WithoutData(container, exit.Message))}";
         return text;
     }
 
