@@ -32,19 +32,21 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     private readonly ProviderEnvironment _environment;
     private readonly EngineLog _log;
     private readonly IdentityGuard _guard;
+    private readonly DeclarationRecorder _recorder;
 
     public RedisInfraProvider(IEngine engine, ProviderEnvironment environment)
     {
         var log = new EngineLog(engine);
         _guard = new IdentityGuard(environment, log);
         environment = environment with { OpenKubernetes = _guard.OpenPinnedAsync };
+        _recorder = new DeclarationRecorder(environment, log);
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [
             new PreflightResource(environment, log),
             new ClusterIdentityCheckResource(environment),
             new NfsCheckResource(environment, log),
-            new HealthCheckResource(environment, log),
+            new HealthCheckResource(environment, log, _recorder),
             new PodFilesResource(environment, log),
             new CredentialsResource(environment, log),
             new GeneratedPasswordResource(copies, log),
@@ -124,9 +126,12 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         CreateResponse response = new();
         await _guard.ApplyAsync(
             request.Inputs, PropertyBag.Empty, request.Preview,
-            async () => (response = await ResourceFor(request.Type).CreateAsync(request, stop.Token)).Outputs!,
-            stop.Token);
+            async () => (response = await CreateAsync()).Outputs!, stop.Token);
         return response;
+
+        Task<CreateResponse> CreateAsync() => _recorder.ApplyAsync(
+            (request.Urn, request.Type, request.Inputs), request.Preview,
+            () => ResourceFor(request.Type).CreateAsync(request, stop.Token), stop.Token);
     }
 
     public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
@@ -136,9 +141,12 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         UpdateResponse response = new();
         await _guard.ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
-            async () => (response = await ResourceFor(request.Type).UpdateAsync(request, stop.Token)).Outputs!,
-            stop.Token);
+            async () => (response = await UpdateAsync()).Outputs!, stop.Token);
         return response;
+
+        Task<UpdateResponse> UpdateAsync() => _recorder.ApplyAsync(
+            (request.Urn, request.Type, request.NewInputs), request.Preview,
+            () => ResourceFor(request.Type).UpdateAsync(request, stop.Token), stop.Token);
     }
 
     public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using k8s.Models;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;
@@ -82,6 +83,10 @@ internal sealed record TopologyLogin(object Spec, ClusterAccess Access, string? 
 
     /// <summary>The Secret that has the password if <see cref="Access"/> lacks it; null for ZooKeeper.</summary>
     public string? PasswordSecret { get; init; }
+
+    /// <summary>The login, with the password from the <see cref="PasswordSecret"/> if it has none.</summary>
+    public ClusterAccess AccessWith(V1Secret? secret) =>
+        Access with { Password = Access.Password ?? secret?.Strings().Find(PodLayout.ProviderPassword) };
 
     /// <summary>Whether the password needs no Secret, or that Secret is as our provider has written it.</summary>
     public bool IsKnownFrom(Observation observation) =>

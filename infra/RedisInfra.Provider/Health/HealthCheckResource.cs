@@ -24,10 +24,10 @@ namespace RedisInfra.Provider.Health;
 /// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
 /// It is deleted before all other resources, so a refusal of its deletion keeps all of them. For the same
 /// reason, it takes the backups before the deployment or one of its pools is deleted, and then releases their pods. It
-/// also runs the first check for held backups, which needs the CronJobs, and reports how an update alters what the
-/// deployment costs and holds.
+/// also runs the first check for held backups, which needs the CronJobs, reports how an update alters what the
+/// deployment costs and holds, and completes the <see cref="DeclarationRecord"/>.
 /// </summary>
-internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
+internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log, DeclarationRecorder recorder)
     : Resource<Components.HealthCheck, Declaration>
 {
     /// <summary>The time for Kubernetes' controllers to act on the last changes.</summary>
@@ -53,6 +53,9 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     protected override async Task<bool> HasDriftedAsync(
         DiffRequest request, Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {
+        if (await recorder.IsOutdatedAsync(inputs.Kubernetes, cancellationToken))
+            return true;
+
         var observation = await ObserveAsync(inputs, cancellationToken);
         var health = await EvaluateAsync(inputs, observation, cancellationToken);
         var hasWork = health.Findings.Any(
@@ -109,6 +112,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         var releases = await record.ReadAsync(cancellationToken);
         await record.ChangeAsync(releases.ChangesFor(kubernetes.Deployment!, change.Inputs.Spec), cancellationToken);
         await new PvcKeeper(environment, log).DeleteReleasedAsync(change.Urn, kubernetes, cancellationToken);
+        await recorder.CompleteAsync(kubernetes, cancellationToken);
     }
 
     protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)

@@ -5,7 +5,6 @@ using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Admin.Zookeeper;
-using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
@@ -38,13 +37,8 @@ internal sealed class ServerReader(IMemberConnector connector, ObjectReader obje
             secure = new SecureConnector(connector, TlsSettings.FromSecret(files));
         }
 
-        var access = topology.Access with { ConnectTimeout = s_connectTimeout, CommandTimeout = Timeout };
-        if (access.Password is null && topology.PasswordSecret is { } secret)
-        {
-            var password = objects.Find<V1Secret>(secret)?.Strings().Find(PodLayout.ProviderPassword);
-            access = access with { Password = password };
-        }
-
+        var login = topology.AccessWith(objects.Find<V1Secret>(topology.PasswordSecret ?? ""));
+        var access = login with { ConnectTimeout = s_connectTimeout, CommandTimeout = Timeout };
         return topology.Spec switch
         {
             ClusterSpec cluster => ReadClusterAsync(cluster, topology.GrownCluster, secure, access, cancellationToken),

@@ -31,7 +31,7 @@ internal sealed class ReleaseRecord(ProviderEnvironment environment, KubernetesS
         foreach (var (key, value) in entries)
             data[key] = value;
         if (data.Count > 0)
-            await _configMap.PatchAsync(new JsonObject { ["data"] = data }, cancellationToken);
+            await _configMap.PatchAsync(new JsonObject { ["data"] = data }, mayCreate: true, cancellationToken);
     }
 
     /// <summary>Lets <c>destroy</c> remove a new deployment whose first update doesn't reach its HealthCheck.</summary>

@@ -22,9 +22,14 @@ internal sealed class DeclaredResources
     public bool HasGroupOf(KubernetesSettings settings) =>
         _byUrn.Values.Any(entry => entry.BelongsTo(settings) && entry.Settings!.Group == settings.Group);
 
-    /// <summary>The resources of one type that belong to the deployment that these settings name.</summary>
+    /// <summary>The resources that belong to the deployment that these settings name.</summary>
+    public IEnumerable<(Urn Urn, string Type, PropertyBag Inputs)> Of(KubernetesSettings settings) =>
+        _byUrn.Where(pair => pair.Value.BelongsTo(settings))
+            .Select(pair => (pair.Key, pair.Value.Type, pair.Value.Inputs));
+
+    /// <summary>The resources of one type that belong to that deployment.</summary>
     public IEnumerable<Urn> Find(string type, KubernetesSettings settings) =>
-        _byUrn.Where(pair => pair.Value.Type == type && pair.Value.BelongsTo(settings)).Select(pair => pair.Key);
+        Of(settings).Where(resource => resource.Type == type).Select(resource => resource.Urn);
 
     private sealed record Entry(string Type, PropertyBag Inputs, KubernetesSettings? Settings)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -18,28 +17,29 @@ internal sealed class OwnConfigMap(ProviderEnvironment environment, KubernetesSe
         return await client.GetAsync(Address, cancellationToken);
     }
 
-    /// <summary>Sends a merge patch, and first creates the ConfigMap if it doesn't exist.</summary>
+    /// <summary>Sends a merge patch.</summary>
+    /// <param name="mayCreate">Whether a missing ConfigMap is created first. Otherwise it stays missing.</param>
     /// <exception cref="DiagnosticException">A request has failed, or the ConfigMap is somebody else's.</exception>
-    public Task PatchAsync(JsonObject patch, CancellationToken cancellationToken) =>
+    public Task PatchAsync(JsonObject patch, bool mayCreate, CancellationToken cancellationToken) =>
         KubernetesFailures.ExplainAsync(Address.DisplayName, "The ConfigMap couldn't be changed", async () =>
         {
             var client = await environment.OpenKubernetes(settings, cancellationToken);
-            await EnsureAsync(client, cancellationToken);
+            if (await client.GetAsync(Address, cancellationToken) is { } found)
+                RequireOwn(found);
+            else if (mayCreate)
+                await client.WriteAsync(EmptyManifest(), settings, cancellationToken);
+            else
+                return;
             await client.PatchAsync("v1", Address.Kind, null, Address.Name, patch, null, cancellationToken);
         });
 
-    private async Task EnsureAsync(IKubeClient client, CancellationToken cancellationToken)
+    private JsonObject EmptyManifest() => Address.With(DeploymentLabels.Common(settings), "data", new JsonObject());
+
+    private void RequireOwn(JsonObject found)
     {
-        var found = await client.GetAsync(Address, cancellationToken);
-        if (found is null)
-        {
-            var manifest = Address.With(DeploymentLabels.Common(settings), "data", new JsonObject());
-            await client.WriteAsync(manifest, settings, cancellationToken);
-        }
-        else if (!DeploymentLabels.IsOf(found, settings))
-        {
-            throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                Address.DisplayName, "The ConfigMap already exists, and doesn't have the labels of this deployment."));
-        }
+        if (DeploymentLabels.IsOf(found, settings))
+            return;
+        throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
+            Address.DisplayName, "The ConfigMap already exists, and doesn't have the labels of this deployment."));
     }
 }

@@ -43,7 +43,7 @@ public sealed class FootprintReportTests
         Assert.Equal(["b", "c"], KeptIn(scaledIn));
         Assert.Equal(["c"], KeptIn(later));
         Assert.Contains("3 -> 1 pods, 3 PVCs", Assert.Single(_engine.Lines).Message);
-        var diff = new HealthCheckResource(null!, null!).Diff(new(s_urn, "id", scaledIn, later, [], scaledIn));
+        var diff = new HealthCheckResource(null!, null!, null!).Diff(new(s_urn, "id", scaledIn, later, [], scaledIn));
         Assert.False(diff.Changes);
     }
 
