@@ -8,6 +8,7 @@ using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Events;
 using RedisInfra.Cli.Help;
 using RedisInfra.Cli.Placement;
+using RedisInfra.Cli.Report;
 using RedisInfra.Cli.Rollout;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
@@ -32,6 +33,7 @@ internal static class Root
         root.Add(new TopCommand(console).Create());
         root.Add(new EventsCommand(console).Create());
         root.Add(new ConnectCommand(console).Create());
+        root.Add(new ReportCommand(console).Create());
         root.Add(new InspectCommand(console).Create());
         root.Add(new RollbackCommand(console).Create());
         root.Add(new BackupCommands(console).Create());

@@ -78,7 +78,7 @@ internal sealed class RestoreCommand(IAnsiConsole console)
             return only;
         var known = all.ConvertAll(entry => entry.deployment.Qualifier + entry.restore.Name);
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-            name, StackRecords.DescribeUnknown(name, known),
+            name, records.DescribeUnknown(name, known),
             remedy: "Name a deployment with Redis, or NAME-POOL for a pool."));
     }
 

@@ -24,23 +24,20 @@ internal sealed class ConnectCommand(IAnsiConsole console)
     private readonly Option<string?> _pod = StringOption("Only this pod, such as a replica or a Sentinel.", "--pod");
     private readonly Option<string?> _user = StringOption("A declared ACL user. Default: the administrator.", "--user");
     private readonly Option<string?> _pool = StringOption("The twemproxy pool, if there are several.", "--pool");
-    private readonly Option<string?> _namespace =
-        StringOption("Use this namespace, and no stack.", "--namespace", "-n");
-    private readonly Option<string?> _context =
-        StringOption("With --namespace: the context of the kubeconfig.", "--context");
 
     public Command Create()
     {
         var command = new Command("connect", "Open a Redis shell on a deployment, or send it one command.")
         {
-            _name, _command, CommonOptions.Stack, _pod, _user, _pool, _namespace, _context,
+            _name, _command, CommonOptions.Stack, _pod, _user, _pool,
+            NamespaceOptions.Namespace, NamespaceOptions.Context,
         };
         command.SetAction(RunAsync);
         return command;
     }
 
-    private static Option<string?> StringOption(string description, string name, params string[] aliases) =>
-        new(name, aliases) { Description = description };
+    private static Option<string?> StringOption(string description, string name) =>
+        new(name) { Description = description };
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
@@ -74,27 +71,16 @@ internal sealed class ConnectCommand(IAnsiConsole console)
                 remedy: "Write a command after --, as in: redisinfra connect NAME -- GET key.");
         }
 
-        var hasNamespace = parsed.GetValue(_namespace) is not null;
-        if (hasNamespace && parsed.GetValue(CommonOptions.Stack) is not null)
-        {
-            yield return CommandLineErrors.InvalidOption.At(
-                "--stack", "--namespace is set, too, although a stack names its own namespace.",
-                remedy: "Remove one of the two options.");
-        }
-
-        if (!hasNamespace && parsed.GetValue(_context) is not null)
-        {
-            yield return CommandLineErrors.InvalidOption.At(
-                "--context", "This option needs --namespace, because a stack names its own cluster.",
-                remedy: "Add --namespace.");
-        }
+        if (NamespaceOptions.Check(parsed) is { } violation)
+            yield return violation;
     }
 
     private async Task<(string Name, PodLocation Location)> FindAsync(
         ParseResult parsed, string name, CancellationToken cancellationToken)
     {
-        if (parsed.GetValue(_namespace) is { } @namespace)
-            return (name, new PodLocation(@namespace, parsed.GetValue(_context), null));
+        // The pods show all that a shell needs, so it also works if the deployment's record is lost.
+        if (NamespaceOptions.Read(parsed) is { } chosen)
+            return (name, chosen);
 
         var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
         var deployment = records.Find(name);

@@ -13,15 +13,18 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deployed;
 
-/// <summary>A deployment in a stack's state: a component of RedisInfra that isn't nested in another.</summary>
+/// <summary>
+/// A deployment in a stack's state, or in its record: a component of RedisInfra that isn't nested in another.
+/// </summary>
 internal sealed class DeployedComponent
 {
+    public const string PreflightType = "redisinfra:index:Preflight";
+
     private const string StandaloneType = "redisinfra:index:RedisStandalone";
     private const string ZookeeperType = "redisinfra:index:ZookeeperEnsemble";
     private const string SentinelType = "redisinfra:index:RedisSentinel";
     private const string ProxiesType = "redisinfra:index:TwemproxyDeployment";
     private const string StatefulSetType = "redisinfra:index:RedisStatefulSet";
-    private const string PreflightType = "redisinfra:index:Preflight";
     private const string TopologyType = "redisinfra:index:Topology";
     private const string DrainType = "redisinfra:index:Drain";
 
@@ -89,8 +92,14 @@ internal sealed class DeployedComponent
 
     public bool IsProtected => _component.IsProtected;
 
+    /// <summary>Whether it was read from its record in Kubernetes, which lacks the objects' manifests.</summary>
+    public bool IsFromRecord { get; private init; }
+
+    /// <summary>Whether it was read from a record that an update has begun to change, and hasn't completed.</summary>
+    public bool HasIncompleteRecord { get; private init; }
+
     /// <summary>Whether an update has scaled all workloads to zero. A stop that was refused doesn't count.</summary>
-    public bool IsStopped => Declaration is { IsStopped: true }
+    public bool IsStopped => Declaration is { IsStopped: true } && !HasIncompleteRecord
         && _resources.Where(resource => s_workloadTypes.Contains(resource.Type))
             .All(workload => $"{workload.Inputs["spec"]?["replicas"]}" == "0");
 
@@ -131,6 +140,15 @@ internal sealed class DeployedComponent
 
         return deployments;
     }
+
+    /// <param name="resources">The recorded resources, all as children of the component.</param>
+    public static DeployedComponent FromRecord(
+        StateResource component, IEnumerable<StateResource> resources, bool isComplete) =>
+        new(component, resources.ToLookup(resource => resource.Parent))
+        {
+            IsFromRecord = true,
+            HasIncompleteRecord = !isComplete,
+        };
 
     public bool Owns(StateResource resource) => _resources.Contains(resource);
 
@@ -174,7 +192,9 @@ internal sealed class DeployedComponent
     {
         var types = _byParent[component.Urn].Select(child => child.Type);
         var hasTopology = component.Type is not (StandaloneType or ProxiesType);
-        return hasTopology ? types.Contains(TopologyType) : types.Intersect(s_workloadTypes).Any();
+        if (hasTopology)
+            return types.Contains(TopologyType);
+        return IsFromRecord || types.Intersect(s_workloadTypes).Any();
     }
 
     /// <summary>An update gives the new servers to NAME-drain before the pods, and to NAME-topology after.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Errors;
@@ -16,7 +17,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
 
     private readonly Argument<string?> _name = new("name")
     {
-        Description = "The deployment. Default: all deployments of the stack.",
+        Description = "The deployment. Default: all deployments of the stack or namespace.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -32,7 +33,8 @@ internal sealed class EventsCommand(IAnsiConsole console)
     {
         var command = new Command("events", "Show past failovers, switchovers and restarts, with their reasons.")
         {
-            _name, _since, _all, CommonOptions.Json, CommonOptions.Stack,
+            _name, _since, _all, CommonOptions.Json, CommonOptions.Stack, NamespaceOptions.Namespace,
+            NamespaceOptions.Context,
         };
         command.SetAction(RunAsync);
         return command;
@@ -53,14 +55,9 @@ internal sealed class EventsCommand(IAnsiConsole console)
     {
         var period = ParsePeriod(parsed.GetValue(_since) ?? DefaultPeriod);
         var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
-        var deployments = parsed.GetValue(_name) is { } name ? [records.Find(name)] : records.Deployments;
-
-        List<PodHistory> pods = [];
-        foreach (var deployment in deployments)
-            pods.AddRange(await HistoryReader.ReadAsync(deployment, cancellationToken));
-        // A fast clock on this machine would hide recent events.
-        var now = pods.Min(pod => pod.ReadAt) ?? TimeProvider.System.GetUtcNow();
-        var timeline = new EventTimeline(pods, now - period, showsRoutine: parsed.GetValue(_all));
+        var deployments = records.Choose(parsed.GetValue(_name));
+        var timeline = await HistoryReader.ReadTimelineAsync(
+            deployments, period, showsRoutine: parsed.GetValue(_all), cancellationToken);
         if (parsed.GetValue(CommonOptions.Json))
             await parsed.InvocationConfiguration.Output.WriteLineAsync(EventsView.ToJson(timeline), cancellationToken);
         else if (deployments.Count == 0)

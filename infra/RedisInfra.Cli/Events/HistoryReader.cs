@@ -14,10 +14,25 @@ namespace RedisInfra.Cli.Events;
 /// <summary>Asks Kubernetes and the agents of a deployment. What can't be read is a part of the result.</summary>
 internal sealed class HistoryReader(string deployment, PodLocation location, KubeClient client, Observation observation)
 {
+    /// <summary>The events of these deployments within the last <paramref name="period"/>.</summary>
+    public static async Task<EventTimeline> ReadTimelineAsync(
+        IEnumerable<DeployedComponent> deployments, TimeSpan period, bool showsRoutine,
+        CancellationToken cancellationToken)
+    {
+        List<PodHistory> pods = [];
+        foreach (var deployed in deployments)
+            pods.AddRange(await ReadAsync(deployed, cancellationToken));
+        // A fast clock on this machine would hide recent events.
+        var now = pods.Min(pod => pod.ReadAt) ?? TimeProvider.System.GetUtcNow();
+        return new EventTimeline(pods, now - period, showsRoutine);
+    }
+
     /// <exception cref="DiagnosticException">RI4010: the deployment is in another Kubernetes cluster.</exception>
     public static async Task<IReadOnlyList<PodHistory>> ReadAsync(
         DeployedComponent deployed, CancellationToken cancellationToken)
     {
+        if (deployed.FormatError is { } unreadable)
+            return Unread($"{unreadable}");
         if (deployed is not { Location: { } location, Declaration: { } declaration })
             return Unread("the first update hasn't created any pods yet");
         if (deployed.IsStopped)

@@ -15,6 +15,7 @@ internal static class Examples
     [
         new("See whether all deployments of a stack are healthy", "redisinfra status --stack prod"),
         new("Keep the status of one deployment on the screen", "redisinfra status orders --watch"),
+        new("Check a namespace with only a kubeconfig", "redisinfra status --context prod -n shop"),
         new("Get the findings for a script", "redisinfra status --json"),
         new("Find the largest keys and the busiest shards", "redisinfra top orders"),
         new("Learn what happened last night", "redisinfra events --since 12h"),
@@ -47,6 +48,7 @@ internal static class Examples
         new("Promote replicas after the machines of their masters were lost", "redisinfra failover orders --lost"),
         new("Move the pods off a node that won't return", "redisinfra replace-node node-b"),
         new("Repair the files of servers that can't start", "redisinfra repair data --stack prod"),
+        new("Collect the status, events, logs and objects of a deployment", "redisinfra report orders -n shop"),
         new("Write a project that takes over a running Redis",
             "redisinfra inspect --service redis-master --namespace shop --out orders"),
         new("Go back to the old servers", "redisinfra takeover rollback orders"),

@@ -19,7 +19,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Placement;
 
-/// <summary>A deployment of a stack, with an open connection to its Kubernetes cluster.</summary>
+/// <summary>A deployment, with an open connection to its Kubernetes cluster.</summary>
 internal sealed class LiveDeployment(
     DeployedComponent deployed, PodLocation location, Declaration declaration, KubeClient client) : IAsyncDisposable
 {
@@ -40,6 +40,9 @@ internal sealed class LiveDeployment(
     public bool IsCache => deployed.Restores.All(
         restore => Consent.Words(restore.Spec.Settings.Restore!.AllowDataLoss).Contains(Consent.Always));
 
+    /// <inheritdoc cref="DeployedComponent.HasIncompleteRecord"/>
+    public bool HasIncompleteRecord => deployed.HasIncompleteRecord;
+
     public KubeClient Client => client;
 
     public KubernetesSettings Settings => location.Settings with { Deployment = deployed.Name };
@@ -47,6 +50,8 @@ internal sealed class LiveDeployment(
     /// <exception cref="DiagnosticException">The state lacks the servers, or the cluster is another one.</exception>
     public static async Task<LiveDeployment> OpenAsync(DeployedComponent deployed, CancellationToken cancellationToken)
     {
+        if (deployed.FormatError is { } unreadable)
+            throw new DiagnosticException(unreadable);
         if (deployed is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
             throw new DiagnosticException(CommandLineErrors.FirstUpdateUnfinished.At(deployed.QualifiedName));
         deployed.RequireStarted();
@@ -100,7 +105,8 @@ internal sealed class LiveDeployment(
     {
         var login = deployed.ReadLogins().Single();
         var connector = await new PodConnector(client, Namespace).WithTlsAsync(login.CaSecret, cancellationToken);
-        return new ClusterConnections(connector, login.Access);
+        var secret = await client.GetAsync<V1Secret>(Namespace, login.PasswordSecret!, cancellationToken);
+        return new ClusterConnections(connector, login.AccessWith(secret));
     }
 
     public ValueTask DisposeAsync() => client.DisposeAsync();

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using Spectre.Console;
 
@@ -19,7 +20,8 @@ internal sealed class SwitchoverCommand(IAnsiConsole console)
     {
         var command = new Command("switchover", "Make a replica the master, without losing a write.")
         {
-            _deployment.Name, _pod, CommonOptions.Yes, CommonOptions.Stack,
+            _deployment.Name, _pod, CommonOptions.Yes, CommonOptions.Stack, NamespaceOptions.Namespace,
+            NamespaceOptions.Context,
         };
         command.SetAction((parsed, cancellationToken) => _deployment.RunAsync(parsed, async deployment =>
         {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Placement;
 using Spectre.Console;
@@ -20,7 +21,8 @@ internal sealed class RestartCommand(IAnsiConsole console)
     {
         var command = new Command("restart", "Restart pods one after another, without losing a key.")
         {
-            _deployment.Name, _pods, CommonOptions.Yes, CommonOptions.Stack,
+            _deployment.Name, _pods, CommonOptions.Yes, CommonOptions.Stack, NamespaceOptions.Namespace,
+            NamespaceOptions.Context,
         };
         command.SetAction((parsed, cancellationToken) => _deployment.RunAsync(parsed, async deployment =>
         {

@@ -29,6 +29,15 @@ internal sealed class RestartRun(
     /// <param name="names">The pods to restart; empty for all servers and Sentinels.</param>
     public async Task RunAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken)
     {
+        if (deployment.HasIncompleteRecord)
+        {
+            throw new DiagnosticException(HealthErrors.UpdateUnfinished.At(
+                deployment.Name,
+                cause: "A pod could restart with a part of that update, and only the Pulumi state shows which part.",
+                remedy: "Wait for the update. If it has failed, work in the project's folder: run `redisinfra up`, or "
+                    + $"`redisinfra restart {deployment.Name} --stack STACK`."));
+        }
+
         var observation = await deployment.ObserveAsync(cancellationToken);
         var plan = ManualRestart.Plan(deployment.Declaration, observation, names);
         await CheckAsync(observation, plan, cancellationToken);

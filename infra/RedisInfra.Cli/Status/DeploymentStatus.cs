@@ -144,8 +144,22 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     {
         var health = DeploymentHealth.Evaluate(declaration, observation);
         var findings = FindUnfinished(deployment).Concat(UnfinishedRestarts.Find(observation))
-            .Concat(health.Findings);
+            .Concat(health.Findings).Concat(NotesOnRecord(deployment));
         return health with { Findings = DeploymentHealth.Combine(findings).Findings };
+    }
+
+    /// <summary>The other findings show whatever an unfinished update has done to pods and servers.</summary>
+    private static IEnumerable<Finding> NotesOnRecord(DeployedComponent deployment)
+    {
+        if (deployment.HasIncompleteRecord)
+            yield return new(HealthLevel.Ok, HealthErrors.UpdateUnfinished.At("")) { Subjects = [deployment.Name] };
+        if (!deployment.IsFromRecord)
+            yield break;
+
+        var drift = HealthErrors.ObjectsUnchecked.At(
+            "", "Drift wasn't checked: only the Pulumi state shows whether a field of an object was changed by hand.",
+            remedy: "To check that, run `redisinfra status --stack STACK` in the project's folder.");
+        yield return new(HealthLevel.Ok, drift) { Subjects = [deployment.Name] };
     }
 
     /// <summary>After a rollback, all other findings are its consequences, and nobody should repair them.</summary>

@@ -6,7 +6,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>All deployments in a stack's state.</summary>
+/// <summary>All deployments in a stack's state, or in a namespace.</summary>
 internal sealed record StackRecords(IReadOnlyList<DeployedComponent> All)
 {
     /// <summary>The deployments that this version can read. The others must not hold up their repair.</summary>
@@ -15,13 +15,19 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> All)
     /// <summary>The pods of all deployments with Redis or ZooKeeper.</summary>
     public ImmutableArray<DeployedPods> ServerPods { get; init; } = [];
 
+    /// <summary>The namespace whose records were read; null for a stack.</summary>
+    public string? Namespace { get; init; }
+
+    /// <summary>Where the deployments were looked for, as the subject of a sentence.</summary>
+    public string Source => Namespace is null ? "The stack" : $"The namespace {Namespace}";
+
     public IEnumerable<PodLocation?> Locations => Deployments.Select(deployment => deployment.Location);
 
     /// <summary>
-    /// Whether any deployment names no kubeconfig and no context, and so uses the user's current context.
+    /// Whether a deployment of a stack names no kubeconfig and no context, and so uses the user's current context.
     /// </summary>
     public bool UsesCurrentContext =>
-        Deployments.Any(deployment => deployment.Location is { Kubeconfig: null, Context: null });
+        Namespace is null && Deployments.Any(deployment => deployment.Location is { Kubeconfig: null, Context: null });
 
     /// <summary>Finds the deployments among a state's resources.</summary>
     /// <exception cref="DiagnosticException">An unreadable resource belongs to no known deployment.</exception>
@@ -40,19 +46,24 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> All)
     {
         if (All.Where(deployment => deployment.QualifiedName == name).ToList() is [var only])
             return only.FormatError is { } error ? throw new DiagnosticException(error) : only;
+        var other = Namespace is null ? "stack with --stack" : "namespace";
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name, DescribeUnknown(name, [.. All.Select(deployment => deployment.QualifiedName)]),
-            remedy: "Correct the name, or select another stack with --stack."));
+            remedy: $"Correct the name, or select another {other}."));
     }
 
-    /// <summary>Says why a name chooses none of a stack's deployments, and which name may have been meant.</summary>
-    public static string DescribeUnknown(string name, IReadOnlyCollection<string> known)
+    /// <summary>The named deployment, or all deployments if the name is null.</summary>
+    /// <inheritdoc cref="Find" path="/exception"/>
+    public IReadOnlyList<DeployedComponent> Choose(string? name) => name is null ? All : [Find(name)];
+
+    /// <summary>Says why a name chooses none of the deployments, and which name may have been meant.</summary>
+    public string DescribeUnknown(string name, IReadOnlyCollection<string> known)
     {
         if (known.Where(qualified => qualified.Split('/')[^1] == name).ToList() is [_, _, ..] candidates)
             return $"The stack has several deployments with this name: {Amounts.List(candidates)}.";
         var hint = Spelling.Nearest(name, known) is { } meant
             ? $"Did you mean \"{meant}\"?"
             : $"It has {Amounts.List(known.DefaultIfEmpty("none"))}.";
-        return $"The stack has no deployment \"{name}\". {hint}";
+        return $"{Source} has no deployment \"{name}\". {hint}";
     }
 }

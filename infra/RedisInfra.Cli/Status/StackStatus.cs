@@ -3,10 +3,11 @@ using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>The status of all deployments of a stack.</summary>
+/// <summary>The status of all deployments of a stack or namespace.</summary>
 internal sealed record StackStatus(IReadOnlyList<DeploymentStatus> Deployments)
 {
     /// <summary>The findings of all deployments. A shared cause, such as a dead node, is listed once.</summary>
@@ -23,6 +24,12 @@ internal sealed record StackStatus(IReadOnlyList<DeploymentStatus> Deployments)
         HealthLevel.AtRisk => ExitCodes.AtRisk,
         HealthLevel.Unknown => ExitCodes.Unknown,
         _ => ExitCodes.Failed,
+    };
+
+    /// <summary>The status if not even the deployments are known.</summary>
+    public static StackStatus Unknown(IEnumerable<Diagnostic> reasons) => new([])
+    {
+        Health = DeploymentHealth.Combine(reasons.Select(reason => new Finding(HealthLevel.Unknown, reason))),
     };
 
     /// <summary>Reads the status of all deployments at the same time.</summary>

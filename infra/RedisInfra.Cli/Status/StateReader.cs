@@ -7,12 +7,18 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>Reads the deployments in a stack's state, and finds their cluster as up does.</summary>
+/// <summary>
+/// Reads the deployments in a stack's state, and finds their cluster as up does. With a namespace in place of a stack,
+/// it reads their records.
+/// </summary>
 internal static class StateReader
 {
     public static async Task<StackRecords> ReadAsync(
         IAnsiConsole console, ParseResult parsed, CancellationToken cancellationToken)
     {
+        if (NamespaceOptions.Read(parsed) is { } location)
+            return await ReadRecordsAsync(location, cancellationToken);
+
         var stack = await Stack.FindAsync(parsed, cancellationToken);
         var records = await ReadRecordsAsync(stack, cancellationToken);
         foreach (var unreadable in records.All.Except(records.Deployments))
@@ -25,6 +31,13 @@ internal static class StateReader
     {
         var state = await stack.ExportAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
         return StackRecords.From(StateResource.AllIn(state));
+    }
+
+    public static async Task<StackRecords> ReadRecordsAsync(PodLocation location, CancellationToken cancellationToken)
+    {
+        await using var client = await location.ConnectAsync(cancellationToken);
+        var deployments = await RecordedDeployments.ReadAsync(client, location, cancellationToken);
+        return new(deployments) { Namespace = location.Namespace };
     }
 
     public static async Task FindClusterAsync(

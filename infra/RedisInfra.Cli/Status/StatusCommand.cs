@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -14,60 +15,82 @@ internal static class StatusCommand
     {
         var name = new Argument<string?>("name")
         {
-            Description = "The deployment. Default: all deployments of the stack.",
+            Description = "The deployment. Default: all deployments of the stack or namespace.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var watch = new Option<bool>("--watch", "-w") { Description = "Keep the status current until Ctrl-C." };
         var command = new Command(
-            "status", "Show the health of a stack's deployments. Exit code 0: ok, 1: failing, 3: at risk, 4: unknown.")
+            "status", "Show the health of deployments. Exit code 0: ok, 1: failing, 3: at risk, 4: unknown.")
         {
-            name, CommonOptions.Stack, CommonOptions.Json, watch,
+            name, CommonOptions.Stack, NamespaceOptions.Namespace, NamespaceOptions.Context, CommonOptions.Json, watch,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var found = await Stack.FindAsync(parsed, cancellationToken);
+            var chosen = parsed.GetValue(name);
+            var read = NamespaceOptions.Read(parsed) is { } location
+                ? deadline => CheckNamespaceAsync(location, chosen, deadline)
+                : CheckOf(console, await Stack.FindAsync(parsed, cancellationToken), chosen);
             var jsonOutput = parsed.GetValue(CommonOptions.Json) ? parsed.InvocationConfiguration.Output : null;
             var output = new StatusOutput(console, jsonOutput);
-            var hasFoundCluster = false;
 
-            var first = await ReadAsync(cancellationToken);
+            var first = await read(cancellationToken);
             if (!parsed.GetValue(watch))
             {
                 output.Show(first);
                 return first.ExitCode;
             }
 
-            var watcher = new StatusWatch(ReadAsync, TimeProvider.System);
+            var watcher = new StatusWatch(read, TimeProvider.System);
             var last = await output.FollowAsync(show => watcher.RunAsync(first, show, cancellationToken));
             return last.ExitCode;
-
-            // Each check reads the state again, because an update changes what is declared.
-            async Task<StackStatus> ReadAsync(CancellationToken cancellationToken)
-            {
-                // Decrypting the state is slow on purpose, and most checks don't need it.
-                var resources = StateResource.AllIn(await found.ExportAsync(mayCreate: false, [], cancellationToken));
-                if (!resources.Any(resource => resource.HasEncryptedLocation || DeployedTakeover.IsIn(resource)))
-                {
-                    var status = await CheckAsync(StackRecords.From(resources), cancellationToken);
-                    if (!status.Deployments.Any(deployment => deployment.HasDoubtfulSecrets))
-                        return status;
-                }
-
-                var decrypted = await StateReader.ReadRecordsAsync(found, cancellationToken);
-                return await CheckAsync(decrypted, cancellationToken);
-            }
-
-            async Task<StackStatus> CheckAsync(StackRecords records, CancellationToken cancellationToken)
-            {
-                if (parsed.GetValue(name) is { } chosen)
-                    records = new([records.Find(chosen)]);
-                if (!hasFoundCluster)
-                    await FindClusterAsync(console, records, cancellationToken);
-                hasFoundCluster = records.UsesCurrentContext;
-                return await StackStatus.ReadAsync(records.All, cancellationToken);
-            }
         });
         return command;
+    }
+
+    private static async Task<StackStatus> CheckNamespaceAsync(
+        PodLocation location, string? name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var records = await StateReader.ReadRecordsAsync(location, cancellationToken);
+            return await StackStatus.ReadAsync(records.Choose(name), cancellationToken);
+        }
+        catch (DiagnosticException failure)
+            when (failure is UnreachableException || failure.Has(SharedErrors.RecordUnusable))
+        {
+            return StackStatus.Unknown(failure.Diagnostics);
+        }
+    }
+
+    /// <summary>Each check reads the state again, because an update changes what is declared.</summary>
+    private static Func<CancellationToken, Task<StackStatus>> CheckOf(IAnsiConsole console, Stack stack, string? name)
+    {
+        var hasFoundCluster = false;
+        return ReadAsync;
+
+        async Task<StackStatus> ReadAsync(CancellationToken cancellationToken)
+        {
+            // Decrypting the state is slow on purpose, and most checks don't need it.
+            var resources = StateResource.AllIn(await stack.ExportAsync(mayCreate: false, [], cancellationToken));
+            if (!resources.Any(resource => resource.HasEncryptedLocation || DeployedTakeover.IsIn(resource)))
+            {
+                var status = await CheckAsync(StackRecords.From(resources), cancellationToken);
+                if (!status.Deployments.Any(deployment => deployment.HasDoubtfulSecrets))
+                    return status;
+            }
+
+            var decrypted = await StateReader.ReadRecordsAsync(stack, cancellationToken);
+            return await CheckAsync(decrypted, cancellationToken);
+        }
+
+        async Task<StackStatus> CheckAsync(StackRecords all, CancellationToken cancellationToken)
+        {
+            var records = new StackRecords(all.Choose(name));
+            if (!hasFoundCluster)
+                await FindClusterAsync(console, records, cancellationToken);
+            hasFoundCluster = records.UsesCurrentContext;
+            return await StackStatus.ReadAsync(records.All, cancellationToken);
+        }
     }
 
     private static async Task FindClusterAsync(

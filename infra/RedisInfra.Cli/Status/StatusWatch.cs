@@ -1,6 +1,4 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Health;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -61,7 +59,7 @@ internal sealed class StatusWatch(Func<CancellationToken, Task<StackStatus>> rea
         }
         catch (DiagnosticException failure) when (!cancellationToken.IsCancellationRequested)
         {
-            return Unknown(failure.Diagnostics);
+            return StackStatus.Unknown(failure.Diagnostics);
         }
         catch (Exception failure) when (MissingAnswers.GaveNoAnswer(failure, cancellationToken))
         {
@@ -72,10 +70,5 @@ internal sealed class StatusWatch(Func<CancellationToken, Task<StackStatus>> rea
     }
 
     private static StackStatus Unknown(string text) =>
-        Unknown([HealthErrors.ObjectsUnchecked.At("stack", text, remedy: "The watch continues.")]);
-
-    private static StackStatus Unknown(IEnumerable<Diagnostic> reasons) => new([])
-    {
-        Health = DeploymentHealth.Combine(reasons.Select(reason => new Finding(HealthLevel.Unknown, reason))),
-    };
+        StackStatus.Unknown([HealthErrors.ObjectsUnchecked.At("stack", text, remedy: "The watch continues.")]);
 }

@@ -16,7 +16,7 @@ internal sealed class TopCommand(IAnsiConsole console)
 {
     private readonly Argument<string?> _name = new("name")
     {
-        Description = "The deployment. Default: all running Redis deployments of the stack.",
+        Description = "The deployment. Default: all running Redis deployments of the stack or namespace.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -35,6 +35,7 @@ internal sealed class TopCommand(IAnsiConsole console)
         var command = new Command("top", "Show the busiest shards, the largest keys and hash tags, and hot keys.")
         {
             _name, CommonOptions.Stack, CommonOptions.Json, _limit.Option, _loadTime.Option, _scanTime.Option,
+            NamespaceOptions.Namespace, NamespaceOptions.Context,
         };
         command.SetAction(RunAsync);
         return command;
@@ -75,15 +76,16 @@ internal sealed class TopCommand(IAnsiConsole console)
 
     private static List<DeployedComponent> Choose(StackRecords records, string? name)
     {
-        var named = name is null ? records.Deployments : [records.Find(name)];
-        var redis = named.Where(deployment => deployment.HasRedisServers).ToList();
+        var redis = records.Choose(name).Where(deployment => deployment.HasRedisServers).ToList();
         if (redis.FindAll(deployment => !deployment.IsStopped) is [_, ..] running)
             return running;
         if (redis.Count > 0)
             throw new DiagnosticException([.. redis.Select(stopped => StopErrors.Stopped.At(stopped.Name))]);
 
-        var text = name is null ? "The stack has no Redis." : "It has no Redis servers, and top only reads those.";
+        var text = name is null
+            ? $"{records.Source} has no Redis."
+            : "It has no Redis servers, and top only reads those.";
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
-            name ?? "top", text, remedy: "`redisinfra status` shows the deployments of the stack."));
+            name ?? "top", text, remedy: "`redisinfra status` shows the deployments."));
     }
 }

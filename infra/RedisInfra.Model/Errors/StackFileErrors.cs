@@ -9,7 +9,8 @@ public static class StackFileErrors
         "RI1001",
         Text: "The folder has no Pulumi.yaml.",
         Cause: "",
-        Remedy: "Run the command in the project's folder.");
+        Remedy: "Run the command in the project's folder. The commands for an incident also work without a project, "
+            + "as in `redisinfra status --namespace NAMESPACE`.");
 
     public static readonly DiagnosticDescriptor InvalidYaml = new(
         "RI1003",

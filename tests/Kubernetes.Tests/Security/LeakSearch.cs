@@ -1,6 +1,8 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Provider.Health;
 
 namespace Kubernetes.Tests.Security;
 
@@ -17,6 +19,18 @@ internal sealed class LeakSearch(CliProject project)
     {
         foreach (var secret in await project.ListAsync("Secret"))
             _marks.AddSecret(secret);
+    }
+
+    /// <summary>Searches the archive that <c>redisinfra report</c> has written, and returns its files.</summary>
+    public async Task<Dictionary<string, string>> FindsNothingInReportAsync(string path)
+    {
+        await RememberAsync();
+        await using var zip = await ZipFile.OpenReadAsync(path);
+        var files = zip.Entries.ToDictionary(file => file.FullName, file => new StreamReader(file.Open()).ReadToEnd());
+        foreach (var (name, text) in files)
+            _marks.Check($"{name} in the report", text);
+        _marks.AssertHidden();
+        return files;
     }
 
     /// <summary>Searches these outputs, the state, all objects but Secrets, all logs, and all processes.</summary>
@@ -44,7 +58,12 @@ internal sealed class LeakSearch(CliProject project)
         var answer = await project.KubectlAsync("get", string.Join(',', kinds), "-o", "json");
         // Before the objects, there may be warnings about old kinds.
         foreach (var item in JsonNode.Parse(answer[answer.IndexOf('{')..])!["items"]!.AsArray())
-            _marks.Check($"{item!["kind"]} {item["metadata"]!["name"]}", item.ToJsonString());
+        {
+            var place = $"{item!["kind"]} {item["metadata"]!["name"]}";
+            _marks.Check(place, item.ToJsonString());
+            foreach (var entry in DeclarationRecord.From(item.AsObject()).Entries.Values)
+                _marks.Check($"the compressed part of {place}", entry);
+        }
     }
 
     private async Task SearchPodAsync(string pod)

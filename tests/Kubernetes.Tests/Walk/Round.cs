@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
+using RedisInfra.Provider.Health;
 
 namespace Kubernetes.Tests.Walk;
 
@@ -140,6 +141,8 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
 
         (isHealing ? await project.WaitUntilHealthyAsync() : await project.RunAsync("status")).Succeeded();
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        var record = DeclarationRecord.From(await project.GetAsync("ConfigMap", $"{Steps.Name}-declaration"));
+        Assert.True(record.IsComplete, "the record isn't complete after an update that has succeeded");
     }
 
     private async Task<CliResult> RunWithRemediesAsync(string command)

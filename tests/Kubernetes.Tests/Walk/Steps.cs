@@ -196,9 +196,12 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         var command = Pick(
         [
             Step.Up, "refresh --yes", "events", "top --load-time 1s", $"restart {Name} --yes",
-            $"restart {Name} {pod} --yes", $"switchover {Name} {pod} --yes",
+            $"restart {Name} {pod} --yes", $"switchover {Name} {pod} --yes", "report",
         ]);
-        return new(command.Split(' ')[0], "", file, command);
+        var verb = command.Split(' ')[0];
+        var usesRecord = verb is not ("up" or "refresh") && random.Next(2) == 0;
+        // The walk's stack is only selected by a variable, which a namespace overrules.
+        return new(verb, "", file, usesRecord ? $"{command} -n $NS" : command);
     }
 
     /// <summary>docs/data-loss.md names a flush without an AOF. A replica refuses the flush.</summary>

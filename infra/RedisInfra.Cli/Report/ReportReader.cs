@@ -1,0 +1,136 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Security;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Cli.Report;
+
+/// <summary>
+/// Reads the objects and logs of a deployment for a bug report. It finds them by their labels, so it also finds what
+/// isn't declared. What can't be read is a part of the report.
+/// </summary>
+internal sealed class ReportReader(DeployedComponent deployment, KubeClient client, ReportArchive archive)
+{
+    private const int LogLines = 5000;
+
+    private static readonly string[] s_kinds =
+    [
+        Kinds.Pod, Kinds.StatefulSet, Kinds.Deployment, Kinds.Service, Kinds.EndpointSlice, Kinds.Pvc, Kinds.Budget,
+        Kinds.CronJob, Kinds.Job, "NetworkPolicy", "ConfigMap",
+    ];
+
+    /// <summary>Our containers. Nothing is known about the log of a user's sidecar, so it is left out.</summary>
+    private static readonly string[] s_containers = [.. ReservedNames.Containers, "haproxy", "exporter"];
+
+    /// <summary>The last parts of the names of the Secrets with passwords.</summary>
+    private static readonly string[] s_passwordRoles = ["auth", "users", "generated", PodLayout.Access];
+
+    public static async Task ReadAsync(
+        DeployedComponent deployment, ReportArchive archive, CancellationToken cancellationToken)
+    {
+        if (deployment.Location is not { } location)
+            return;
+        await TryAsync(archive, deployment.QualifiedName, async () =>
+        {
+            await using var client = await location.ConnectAsync(cancellationToken);
+            await new ReportReader(deployment, client, archive).ReadAsync(cancellationToken);
+        }, cancellationToken);
+    }
+
+    private async Task ReadAsync(CancellationToken cancellationToken)
+    {
+        // If this fails, nothing else is read, because a log might contain one of these passwords.
+        var secrets = await ListAsync(Kinds.Secret, cancellationToken);
+        foreach (var password in secrets.Where(HasPasswords).SelectMany(PasswordsIn))
+            archive.Hide(password);
+
+        List<JsonObject> objects = [];
+        foreach (var kind in s_kinds)
+            await AddObjectsAsync(kind, () => ListAsync(kind, cancellationToken));
+
+        var names = objects.Select(found => found.Name()).ToHashSet();
+        var pods = objects.Where(found => found.Kind() == Kinds.Pod).Select(pod => pod.As<V1Pod>()).ToList();
+        await AddObjectsAsync("Event", async () =>
+        {
+            var events = await client.ListAsync("v1", "Event", labels: null, cancellationToken);
+            return [.. events.Where(entry => names.Contains($"{entry["involvedObject"]?["name"]}"))];
+        });
+        await Concurrently.ForEachAsync(pods, pod => AddLogsAsync(pod, cancellationToken));
+
+        Task AddObjectsAsync(string kind, Func<Task<List<JsonObject>>> list)
+        {
+            var path = $"{deployment.QualifiedName}/objects/{kind}.json";
+            return TryAsync(archive, path, async () =>
+            {
+                var found = await list();
+                objects.AddRange(found);
+                archive.Add(path, found);
+            }, cancellationToken);
+        }
+    }
+
+    private async Task AddLogsAsync(V1Pod pod, CancellationToken cancellationToken)
+    {
+        var containers = (pod.Status?.InitContainerStatuses ?? []).Concat(pod.Status?.ContainerStatuses ?? []);
+        foreach (var container in containers.Where(found => s_containers.Contains(found.Name)))
+        {
+            if (container.State?.Waiting is null)
+                await AddAsync(container.Name, isPrevious: false);
+            if (container.LastState?.Terminated is not null)
+                await AddAsync(container.Name, isPrevious: true);
+        }
+
+        Task AddAsync(string container, bool isPrevious)
+        {
+            var path = $"{deployment.QualifiedName}/logs/{pod.Name()}/{container}{(isPrevious ? ".previous" : "")}.log";
+            return TryAsync(archive, path, async () =>
+            {
+                var log = await client.LogsAsync(pod.Name(), container, LogLines, isPrevious, null, cancellationToken);
+                archive.Add(path, ServerLog.WithoutData(container, log));
+            }, cancellationToken);
+        }
+    }
+
+    /// <summary>Shards with replicas, exporters and Jobs are instances of their own, with longer names.</summary>
+    private async Task<List<JsonObject>> ListAsync(string kind, CancellationToken cancellationToken)
+    {
+        var all = await client.ListAsync(
+            Kinds.ApiVersionOf(kind), kind, DeploymentLabels.AnyDeployment, cancellationToken);
+        return
+        [
+            .. from found in all
+               let instance = $"{found["metadata"]?["labels"]?["app.kubernetes.io/instance"]}"
+               where instance == deployment.Name || instance.StartsWith($"{deployment.Name}-", StringComparison.Ordinal)
+               select found,
+        ];
+    }
+
+    private static bool HasPasswords(JsonObject secret) => s_passwordRoles.Contains(secret.Name().Split('-')[^1]);
+
+    /// <summary>A password is a line of its own, without spaces. Shorter lines are names and settings.</summary>
+    private static IEnumerable<string> PasswordsIn(JsonObject secret) =>
+        from entry in secret.SecretTexts()
+        where !entry.Value.StartsWith("-----BEGIN", StringComparison.Ordinal)
+        from line in entry.Value.Split('\n')
+        where line.Length >= PasswordText.MinLength && !line.Contains(' ')
+        select line;
+
+    private static async Task TryAsync(
+        ReportArchive archive, string part, Func<Task> read, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await read();
+        }
+        catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
+        {
+            archive.Gaps.Add($"{part}: {failure.Message}");
+        }
+    }
+}
