@@ -1,4 +1,4 @@
-# Publishes the packages, the provider, the image of twemproxy and the site for a tag such as v1.2.3: docs/release.md.
+# Publishes the packages, the programs, the image of twemproxy and the site for a tag such as v1.2.3: docs/release.md.
 # Started by hand, the workflow is a dry run, which does everything except publishing.
 name: Release
 on:
@@ -53,7 +53,7 @@ jobs:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - name: Restore the locked packages
         run: dotnet restore .ci/dependencies --locked-mode
-      - name: Build the packages and the provider
+      - name: Build the packages and the programs
         run: |
           .ci/release release -p:Version="${TAG#v}" \
             -p:RepositoryUrl="$REPOSITORY_URL" -p:SiteUrl="$SITE_URL" \
@@ -134,7 +134,7 @@ jobs:
             --tool-path "$RUNNER_TEMP/tool"
           echo "$RUNNER_TEMP/tool" >> "$GITHUB_PATH"
           pulumi plugin install resource redisinfra "${TAG#v}" \
-            --file "release/provider/pulumi-resource-redisinfra-$TAG-linux-amd64.tar.gz"
+            --file "release/programs/pulumi-resource-redisinfra-$TAG-linux-amd64.tar.gz"
       - name: Check the schema
         working-directory: ${{ runner.temp }}
         run: |
@@ -201,7 +201,7 @@ jobs:
         with:
           subject-path: |
             packages/*
-            provider/*
+            programs/*
             sbom.cdx.json
       # The release is a draft until it has all files. It may already exist, if the tag was made on GitHub's website.
       - name: Publish the GitHub release
@@ -210,7 +210,7 @@ jobs:
           gh release view "$TAG" > /dev/null || gh release create "$TAG" --draft --verify-tag --generate-notes
           published=$(gh release view "$TAG" --json isDraft,assets \
             --jq 'select(.isDraft | not) | .assets[] | select(.state == "uploaded") | .name')
-          for file in packages/* provider/* sbom.cdx.json; do
+          for file in packages/* programs/* sbom.cdx.json; do
             grep -qxF "${file##*/}" <<< "$published" || gh release upload "$TAG" "$file" --clobber
           done
           [[ $TAG == *-* ]] && prerelease=true || prerelease=false

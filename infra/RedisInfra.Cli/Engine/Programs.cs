@@ -23,6 +23,9 @@ internal static class Programs
         ("resource", "redisinfra", PackageRelease.Version),
     ];
 
+    /// <summary>False in the release's single file, from which no other program can be started.</summary>
+    public static bool AreInstalled => File.Exists(Path.Combine(AppContext.BaseDirectory, $"{Provider}.dll"));
+
     /// <summary>
     /// Each installation of the tool has its own cache folder, so that projects can use different versions.
     /// </summary>

@@ -30,6 +30,14 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
                 "sh", "The command redisinfra needs Linux or macOS.", remedy: "On Windows, run it in WSL."));
         }
 
+        if (!Programs.AreInstalled)
+        {
+            throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
+                "redisinfra", "This single file lacks the programs that Pulumi starts, so it can't work on a stack.",
+                remedy: "Name a namespace, as in `redisinfra status --namespace NAMESPACE`. For a stack, install the "
+                    + ".NET tool: see docs/reference/command-line.md."));
+        }
+
         // The official SDK needs the user's own Pulumi: the CLI that RedisInfra would install has no language host, and
         // only the stand-ins include a language host.
         if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))

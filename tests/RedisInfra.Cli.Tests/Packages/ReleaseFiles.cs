@@ -9,7 +9,7 @@ public sealed class ReleaseFiles : IAsyncLifetime
 
     public string Packages => Path.Combine(_folder, "packages");
 
-    public string Provider => Path.Combine(_folder, "provider");
+    public string Programs => Path.Combine(_folder, "programs");
 
     public async Task InitializeAsync()
     {

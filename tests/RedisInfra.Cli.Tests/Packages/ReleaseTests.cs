@@ -64,14 +64,12 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     public async Task Provider_IsOneFileThatNeedsNoDotNet()
     {
         var folder = release.NewProject("provider");
-        string[] archives = [.. Directory.EnumerateFiles(release.Provider, "*.tar.gz").Order(StringComparer.Ordinal)];
+        var archives = ArchivesOf("pulumi-resource-redisinfra");
         var lines = new List<string>();
 
-        Assert.Equal(
-            ["darwin-arm64", "linux-amd64", "windows-amd64"],
-            archives.Select(path => string.Join('-', Path.GetFileName(path).Split('.')[^3].Split('-')[^2..])));
+        Assert.Equal(["darwin-arm64", "linux-amd64", "windows-amd64"], archives.Select(PlatformOf));
         Assert.Equal(0, await Child.RunAsync(
-            "env", ["-C", release.Provider, "sha256sum", "-c", "SHA256SUMS"], lines.Add, default));
+            "env", ["-C", release.Programs, "sha256sum", "-c", "SHA256SUMS"], lines.Add, default));
         Assert.Equal(0, await Child.RunAsync("tar", ["-xzf", archives[1], "-C", folder], lines.Add, default));
         var program = Assert.Single(Directory.EnumerateFileSystemEntries(folder));
         await Child.RunAsync("env", ["-i", program, "127.0.0.1:1"], lines.Add, default);
@@ -82,6 +80,28 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         // With another agent than the tool's, changing between the two would restart all pods.
         var bytes = await File.ReadAllBytesAsync(program);
         Assert.All(AgentProgram.Files.Keys, name => Assert.NotEqual(-1, bytes.IndexOf(AgentProgram.Files[name])));
+    }
+
+    [Fact]
+    public async Task Command_IsOneFileThatNeedsNoDotNet_AlsoUnderTheNameOfAKubectlPlugin()
+    {
+        var folder = release.NewProject("command");
+        var archives = ArchivesOf("redisinfra");
+        Assert.Equal(["darwin-arm64", "linux-amd64"], archives.Select(PlatformOf));
+        Assert.Equal(0, await Child.RunAsync("tar", ["-xzf", archives[1], "-C", folder], _ => { }, default));
+        var plugin = Path.Combine(folder, "kubectl-redisinfra");
+        File.Move(Assert.Single(Directory.EnumerateFileSystemEntries(folder)), plugin);
+        await File.WriteAllTextAsync(Path.Combine(folder, "closed"), ClosedCluster.Kubeconfig);
+        await File.WriteAllTextAsync(Path.Combine(folder, "Pulumi.yaml"), "name: shop\nruntime: dotnet\n");
+        List<string> lines = [];
+
+        Assert.Equal(ExitCodes.Unknown, await RunAsync("status", "-n", "shop"));
+        Assert.Equal("Status: unknown", lines[^1]);
+        Assert.Equal(ExitCodes.Refused, await RunAsync("up", "--stack", "dev"));
+        Assert.Contains("install the .NET tool", lines[^1]);
+
+        Task<int> RunAsync(params string[] arguments) =>
+            Child.RunAsync("env", ["-i", "-C", folder, "KUBECONFIG=closed", plugin, .. arguments], lines.Add, default);
     }
 
     [Theory]
@@ -117,6 +137,12 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         Assert.Equal(ExitCodes.Refused, exit);
         Assert.DoesNotContain("lab up", output);
     }
+
+    private string[] ArchivesOf(string program) =>
+        [.. Directory.EnumerateFiles(release.Programs, $"{program}-v*.tar.gz").Order(StringComparer.Ordinal)];
+
+    private static string PlatformOf(string archive) =>
+        string.Join('-', Path.GetFileName(archive).Split('.')[^3].Split('-')[^2..]);
 
     private static async Task<string> SucceedsAsync(Task<(int Exit, string Output)> run)
     {
