@@ -48,7 +48,7 @@ internal sealed class RestartLosses(
         var change = Text(check.NewInputs, "change");
         if (change is null or Computed)
             return new();
-        if (Value(check.NewInputs, SpecJson.InputName) is not JsonObject json)
+        if (check.NewInputs.At(SpecJson.InputName) is not JsonObject json)
             return Unchecked(check, "the settings of the servers are secret");
         var spec = SpecJson.Read<DataCheckSpec>(json);
         if (spec.HasReplicas)
@@ -80,7 +80,7 @@ internal sealed class RestartLosses(
     /// <summary>As in the Rollout, a code only applies to the pods that the DataCheck has recorded.</summary>
     private static PreviewReport Judge(PlannedStep check, Consent given, Risk risk, IEnumerable<string> uids)
     {
-        var recorded = (Value(check.NewInputs, "restarts") as JsonArray ?? []).Select(uid => $"{uid}");
+        var recorded = (check.NewInputs.At("restarts") as JsonArray ?? []).Select(uid => $"{uid}");
         var isCovered = given.AllowsOnce(DataErrors.RestartLosesKeys) && !uids.Except(recorded).Any();
         var consent = isCovered ? given : UndeclaredRestart.ConsentAfter(given);
         if (consent.Refusal(risk) is not { } refusal)

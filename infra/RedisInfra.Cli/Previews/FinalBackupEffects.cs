@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
@@ -46,7 +47,7 @@ internal static class FinalBackupEffects
 
     private static IEnumerable<Effect> BackupsOf(PlannedStep healthCheck, List<PlannedStep> deletions)
     {
-        if (Value(healthCheck.OldInputs, FinalBackup.InputName) is not JsonArray backups)
+        if (healthCheck.OldInputs.At(FinalBackup.InputName) is not JsonArray backups)
             return [];
         var needed = SpecJson.Read<FinalBackup[]>(backups).Where(backup => backup.IsNeeded);
         // A component can't see this option if it inherits it from a parent.
@@ -62,7 +63,7 @@ internal static class FinalBackupEffects
     private static Effect MissingBackupOf(List<PlannedStep> deletions, List<PlannedStep> checks)
     {
         var reason = "the last up that succeeded didn't ask for one";
-        if (checks.Any(check => Value(check.OldInputs, SpecJson.InputName, "beforeChanges")?.ToString() == "false"))
+        if (checks.Any(check => check.OldInputs.At(SpecJson.InputName, "beforeChanges")?.ToString() == "false"))
             reason = "backups.beforeChanges is false";
         else if (!deletions.Any(step => step.Type == HealthCheck))
             reason = "no up of it has succeeded yet, or its deletion has already begun";
@@ -86,7 +87,7 @@ internal static class FinalBackupEffects
     /// </summary>
     private static IEnumerable<Effect> LostTargetsOf(PlannedStep backupCheck, List<PlannedStep> deletions)
     {
-        var needs = Value(backupCheck.OldInputs, SpecJson.InputName, "needs") as JsonArray ?? [];
+        var needs = backupCheck.OldInputs.At(SpecJson.InputName, "needs") as JsonArray ?? [];
         var ownNamespace = NamespaceOf(backupCheck);
         foreach (var need in needs.Where(need => deletions.Any(step => IsNamespace(step) || IsObject(step, need))))
         {

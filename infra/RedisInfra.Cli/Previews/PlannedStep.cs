@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
 
@@ -99,20 +100,16 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>Whether a type is a component or a resource of RedisInfra.</summary>
     public static bool IsOwn(string type) => type.StartsWith(OwnTypePrefix, StringComparison.Ordinal);
 
-    /// <summary>A value in nested maps. A map that is secret or unknown is a string, and has no values.</summary>
-    public static JsonNode? Value(JsonNode? map, params string[] path) =>
-        path.Aggregate(map, (node, key) => (node as JsonObject)?[key]);
-
     /// <summary>A string in nested maps; null if there is none.</summary>
     public static string? Text(JsonNode? map, params string[] path) =>
-        Value(map, path) is JsonValue value && value.TryGetValue(out string? text) ? text : null;
+        map.At(path) is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 
     private static string[] TypesIn(string urn) => urn.Split("::") is [_, _, var types, ..] ? types.Split('$') : [""];
 
     private static JsonArray FixedPartOfPvcs(JsonNode? statefulSet)
     {
-        var templates = Value(statefulSet, "spec", "volumeClaimTemplates")?.DeepClone() as JsonArray ?? [];
-        foreach (var spec in templates.Select(template => Value(template, "spec")).OfType<JsonObject>())
+        var templates = statefulSet.At("spec", "volumeClaimTemplates")?.DeepClone() as JsonArray ?? [];
+        foreach (var spec in templates.Select(template => template.At("spec")).OfType<JsonObject>())
         {
             spec.Remove("resources");
             spec.Remove("storageClassName");

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Shared;
 
@@ -34,6 +35,6 @@ internal static class PreviewCosts
         return new(steps.First().Deployment, new FootprintChange(before, after ?? Footprint.None, kept));
 
         static T? Input<T>(JsonNode? inputs, string name) where T : class =>
-            PlannedStep.Value(inputs, name) is { } value and not JsonValue ? SpecJson.Read<T>(value) : null;
+            inputs.At(name) is { } value and not JsonValue ? SpecJson.Read<T>(value) : null;
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -14,7 +15,7 @@ internal static class PreviewLocations
     /// <param name="secretKubeconfig">The kubeconfig that the preview hides; null if it isn't known.</param>
     public static IEnumerable<PodLocation> In(PreviewDocument preview, string? secretKubeconfig) => preview.Steps
         .Where(step => step.Type == Preflight)
-        .Select(step => Read(PlannedStep.Value(step.NewInputs ?? step.OldInputs, "kubernetes"), secretKubeconfig));
+        .Select(step => Read((step.NewInputs ?? step.OldInputs).At("kubernetes"), secretKubeconfig));
 
     private static PodLocation Read(JsonNode? kubernetes, string? secretKubeconfig)
     {

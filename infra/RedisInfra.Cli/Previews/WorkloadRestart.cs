@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
-using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -104,9 +104,9 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
     private static bool IsRemoved(ObservedPod pod, PlannedStep step) => step.Kind == Kinds.StatefulSet
         && int.TryParse(pod.Name.Split('-')[^1], out var ordinal) && ordinal >= SizeIn(step.NewInputs);
 
-    private static JsonNode? TemplateIn(JsonNode? workload) => Value(workload, "spec", "template");
+    private static JsonNode? TemplateIn(JsonNode? workload) => workload.At("spec", "template");
 
     /// <summary>Null if the number of pods is secret or unknown.</summary>
     private static int? SizeIn(JsonNode? workload) =>
-        int.TryParse($"{Value(workload, "spec", "replicas")}", out var size) ? size : null;
+        int.TryParse($"{workload.At("spec", "replicas")}", out var size) ? size : null;
 }

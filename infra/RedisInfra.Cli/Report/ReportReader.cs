@@ -105,7 +105,7 @@ internal sealed class ReportReader(DeployedComponent deployment, KubeClient clie
         return
         [
             .. from found in all
-               let instance = $"{found["metadata"]?["labels"]?["app.kubernetes.io/instance"]}"
+               let instance = $"{found.At("metadata", "labels", "app.kubernetes.io/instance")}"
                where instance == deployment.Name || instance.StartsWith($"{deployment.Name}-", StringComparison.Ordinal)
                select found,
         ];

@@ -179,7 +179,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (PasswordLength == 0)
             return Setting.Create("password", "");
         if (Secret is not { } secret)
-            return new("# password", "the old one, as a secret");
+            return UserProposal.UnknownPassword;
         return UserProposal.PasswordSecret(secret.Name, secret.Key);
     }
 }

@@ -13,6 +13,9 @@ internal sealed class UserProposal(SourceAcl? acl, IReadOnlyList<SecretValue> va
 
     public static UserProposal None { get; } = new(acl: null, []);
 
+    /// <summary>The comment in place of a password that no Secret has.</summary>
+    public static Setting UnknownPassword { get; } = new("# password", "the old one, as a secret");
+
     public bool HasDefaultUser => _named.Count == 0 || Default is not { IsEnabled: false };
 
     /// <summary>The password of the default user; null if no Secret has it.</summary>
@@ -46,7 +49,7 @@ internal sealed class UserProposal(SourceAcl? acl, IReadOnlyList<SecretValue> va
 
     private Setting PasswordOf(SourceUser user) => FindPassword(user) is { } found
         ? PasswordSecret(found.Secret, found.Key)
-        : new("# password", "the old one, as a secret");
+        : UnknownPassword;
 
     private SecretValue? FindPassword(SourceUser user) =>
         values.FirstOrDefault(value => user.Digests.Contains(value.Digest));

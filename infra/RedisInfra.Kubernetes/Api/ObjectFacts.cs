@@ -6,6 +6,10 @@ namespace RedisInfra.Kubernetes;
 /// <summary>The metadata of objects that stay JSON (see <see cref="KubeModels"/>), and the data of Secrets.</summary>
 public static class ObjectFacts
 {
+    /// <summary>A value in nested maps; null if a part of the path is missing, or isn't a map.</summary>
+    public static JsonNode? At(this JsonNode? node, params string[] path) =>
+        path.Aggregate(node, (parent, name) => (parent as JsonObject)?[name]);
+
     /// <summary>metadata.name, or "".</summary>
     public static string Name(this JsonObject json) => (string?)json["metadata"]?["name"] ?? "";
 

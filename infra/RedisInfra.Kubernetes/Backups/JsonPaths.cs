@@ -5,14 +5,6 @@ namespace RedisInfra.Kubernetes.Backups;
 /// <summary>Finds the parts of a Job's spec that are changed before it is applied. Fields may be missing.</summary>
 internal static class JsonPaths
 {
-    public static JsonNode? At(this JsonNode? node, params ReadOnlySpan<string> path)
-    {
-        foreach (var name in path)
-            node = (node as JsonObject)?[name];
-
-        return node;
-    }
-
     public static string Text(this JsonNode? node) =>
         node is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
 

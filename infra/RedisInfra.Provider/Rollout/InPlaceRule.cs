@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
 
@@ -60,15 +61,15 @@ internal static class InPlaceRule
 
     /// <summary>The memory budget in a template or a pod; null unless it is for a Redis server.</summary>
     public static string? BudgetOf(JsonNode? template) =>
-        At(template, "metadata", "annotations", TemplateAnnotation.BudgetKey)?.ToString();
+        template.At("metadata", "annotations", TemplateAnnotation.BudgetKey)?.ToString();
 
     /// <summary>The containers of a template or a pod.</summary>
     public static IEnumerable<JsonObject> ContainersOf(JsonNode? template) =>
-        ContainerLists.SelectMany(list => DeclaredPod.Items(At(template, "spec", list)));
+        ContainerLists.SelectMany(list => DeclaredPod.Items(template.At("spec", list)));
 
     /// <summary>An amount of a container or of its status, in bytes or cores; null if it has none.</summary>
     public static decimal? AmountOf(JsonNode? container, string side, string resource) =>
-        TemplateEdits.AmountIn($"{At(container, "resources", side, resource)}");
+        TemplateEdits.AmountIn($"{container.At("resources", side, resource)}");
 
     private static IEnumerable<(JsonObject Container, decimal? From, decimal? To)> AmountChanges(
         JsonNode current, JsonNode next) =>
@@ -85,7 +86,7 @@ internal static class InPlaceRule
         var copy = template.DeepClone();
         foreach (var name in new[] { "labels", "annotations" })
         {
-            var map = At(copy, "metadata", name) as JsonObject ?? [];
+            var map = copy.At("metadata", name) as JsonObject ?? [];
             foreach (var (key, _) in map.Where(entry => !TemplateAnnotation.IsFixed(entry.Key)).ToList())
                 map.Remove(key);
         }
@@ -111,7 +112,4 @@ internal static class InPlaceRule
     private static bool IsGuaranteed(JsonNode template) => ContainersOf(template).All(
         container => Resources.All(resource => AmountOf(container, "limits", resource) is { } limit
             && limit == (AmountOf(container, "requests", resource) ?? limit)));
-
-    private static JsonNode? At(JsonNode? node, params string[] path) =>
-        path.Aggregate(node, (parent, name) => (parent as JsonObject)?[name]);
 }

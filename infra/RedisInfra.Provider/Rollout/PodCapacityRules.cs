@@ -14,8 +14,6 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Decides whether Kubernetes has room for the pods that replace the running ones. Pure.</summary>
 internal static class PodCapacityRules
 {
-    private static readonly IReadOnlyList<string> s_resources = InPlaceRule.Resources;
-
     /// <summary>
     /// The risk for a dry run that Kubernetes has refused. Null for an exceeded quota, because the dry run counts as an
     /// additional pod.
@@ -40,7 +38,7 @@ internal static class PodCapacityRules
         {
             foreach (var (key, limit) in (quota.Status?.Hard).OrEmpty())
             {
-                var name = s_resources.Contains(key) ? $"requests.{key}" : key;
+                var name = InPlaceRule.Resources.Contains(key) ? $"requests.{key}" : key;
                 var perNewPod = Usage(newSpec, newSpec, name);
                 if (perNewPod <= 0)
                     continue;
@@ -85,7 +83,7 @@ internal static class PodCapacityRules
     public static bool NeedsOtherNode(DeclaredPod declared, V1Pod pod)
     {
         var newSpec = declared.TypedSpec;
-        var requestsMore = s_resources.Any(name =>
+        var requestsMore = InPlaceRule.Resources.Any(name =>
             PodResources.Total(newSpec, newSpec, "requests", name)
             > PodResources.Total(pod.Spec, newSpec, "requests", name));
         var hasSameSelector = newSpec.NodeSelector.OrEmpty().ToHashSet().SetEquals((pod.Spec?.NodeSelector).OrEmpty());
@@ -103,7 +101,9 @@ internal static class PodCapacityRules
         var newSpec = declared.TypedSpec;
         var needs = NodeList.NeedsOf(newSpec);
         var usable = nodes.Select(NodeModels.ToObserved).Where(node => node.Accepts(needs)).ToList();
-        if (usable.Any(node => s_resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name))))
+        var fitsSomewhere = usable.Any(
+            node => InPlaceRule.Resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name)));
+        if (fitsSomewhere)
             return null;
         return usable.Count == 0
             ? "No node accepts the new pods: none has their labels without a taint that keeps them away."
@@ -125,7 +125,7 @@ internal static class PodCapacityRules
         var findings =
             from pod in growing
             join node in nodes on pod.Spec.NodeName equals node.Name()
-            from name in s_resources
+            from name in InPlaceRule.Resources
             let needed = PodResources.Total(newSpec, newSpec, "requests", name)
             let allocatable = node.Status?.Allocatable.Find(name)?.ToDecimal()
             where needed > allocatable
