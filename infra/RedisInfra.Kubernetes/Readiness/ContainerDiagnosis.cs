@@ -21,10 +21,7 @@ internal static class ContainerDiagnosis
 
             case "ErrImagePull" or "ImagePullBackOff" or "RegistryUnavailable" or "ErrImageNeverPull"
                 or "ImageInspectError":
-                // "Back-off pulling image" doesn't help. The event before it has the registry's message.
-                var cause = events.Find(IsFailedPull)?.OneLine() ?? KubeErrors.OneLine(message);
-                return new(
-                    ReasonKind.ImagePull, pod.Name(), $"image \"{ImageOf(pod, name)}\" can't be pulled: {cause}", name);
+                return PullFailure.Diagnose(pod, container, ImageOf(pod, name), events);
 
             // On a busy node, the kubelet may not have read a Secret or a ConfigMap yet. It tries again by itself.
             case "CreateContainerConfigError" when IsCacheUnsynced(message):
@@ -83,9 +80,6 @@ internal static class ContainerDiagnosis
         var times = container.RestartCount == 1 ? "once" : $"{container.RestartCount} times";
         return new(ReasonKind.CrashLoop, pod.Name(), $"{exit}, restarted {times}", container.Name);
     }
-
-    private static bool IsFailedPull(Corev1Event entry) =>
-        entry.Reason == "Failed" && (entry.Message ?? "").StartsWith("Failed to pull image", StringComparison.Ordinal);
 
     public static bool IsCacheUnsynced(string message) =>
         message.Contains("failed to sync ", StringComparison.Ordinal)

@@ -10,6 +10,9 @@ public sealed record NotReadyReason(ReasonKind Kind, string About, string Messag
     /// <summary>The beginning of a progress message that gives a reason.</summary>
     public const string ProgressPrefix = "waiting for ";
 
+    /// <summary>Whether the registry has answered that it doesn't know the image, or denies access to it.</summary>
+    public bool IsImageRefused { get; init; }
+
     /// <summary>Whether the reason isn't worth waiting for, although reasons of its kind usually are.</summary>
     internal bool IsFinal { get; init; }
 

@@ -44,6 +44,8 @@ public sealed record ReadinessOptions
         ReasonKind.ImageName or ReasonKind.NodeDown => Min(ShortGrace, Grace),
         ReasonKind.Refused when IsFinal(reason.Message) => Min(ShortGrace, Grace),
         _ when reason.IsFinal => Min(ShortGrace, Grace),
+        // A pull secret or a permission that was just created may take a moment to arrive.
+        _ when reason.IsImageRefused => Grace,
         _ when reason.IsRetried => StartTimeout,
         // A Redis server isn't ready while it loads its data.
         ReasonKind.Probe => null,

@@ -91,7 +91,9 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
             }
         }
 
-        if (reasons.Exists(reason => reason.IsRetried))
+        if (reasons.Exists(reason => reason.IsImageRefused))
+            lines.Add("  Check the image's name and version. A private image also needs pod.pullSecrets.");
+        else if (reasons.Exists(reason => reason.IsRetried))
             lines.Add("  If the cluster only needs more time, raise pod.startTimeout.");
         return new ReadinessException(string.Join('\n', lines), reasons, isTimeout, target);
     }
@@ -145,15 +147,18 @@ internal sealed class ProgressReport(Action<string>? report)
                 report?.Invoke($"{NotReadyReason.ProgressPrefix}{reason}");
         }
 
-        if (state.Summary == _last)
+        // The summary would only alternate between ErrImagePull and ImagePullBackOff, and replace the cause.
+        var failedPull = state.Reasons.FirstOrDefault(reason => reason.Kind == ReasonKind.ImagePull);
+        var summary = failedPull?.ToString() ?? state.Summary;
+        if (summary == _last)
             return null;
         if (_summaries >= SummariesWithoutPause && elapsed < _reportedAt + s_interval)
             return _reportedAt + s_interval;
 
-        _last = state.Summary;
+        _last = summary;
         _summaries++;
         _reportedAt = elapsed;
-        report?.Invoke(state.Summary);
+        report?.Invoke(summary);
         return null;
     }
 }

@@ -63,8 +63,9 @@ internal sealed class NfsProbe(
                 IsDone = pod => FindingsOf(pod) is not null,
             };
             var (findings, failure) = await testPod.CallAsync(probe.Pod, ReadFindingsAsync, Report, cancellationToken);
+            var reason = failure?.Reason;
             if (findings is null)
-                throw new DiagnosticException(await ExplainAsync(client, name, exports, failure, cancellationToken));
+                throw new DiagnosticException(await ExplainAsync(client, name, exports, reason, cancellationToken));
             if (findings.FaultCount > 0)
                 throw new DiagnosticException(NotWritable(findings));
             return findings;

@@ -179,7 +179,7 @@ internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChan
         if (reply?.Folders is { } folders)
             return folders;
 
-        var reason = (failure ?? reply!.Message).TrimEnd('.');
+        var reason = (failure?.Reason ?? reply!.Message).TrimEnd('.');
         throw new DiagnosticException(DataErrors.TestPodFailed.At(
             inputs.Subject,
             $"{Amounts.List(members, Amounts.MaxNamed)} would start on an existing volume, and the pod that reads that "

@@ -134,9 +134,11 @@ internal sealed class RestartReview(ProviderEnvironment environment, DeclaredCha
             .RunAsync(pod, inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
-            Risk failed = new(RiskKind.Doubt, DataErrors.TestPodFailed.At(
+            // No server could start without its image, so there is nothing to consent to.
+            var kind = failure.IsImageRefused ? RiskKind.Outage : RiskKind.Doubt;
+            Risk failed = new(kind, DataErrors.TestPodFailed.At(
                 inputs.Subject,
-                $"A test pod with the new image, agent and settings has failed: {failure.TrimEnd('.')}.",
+                $"A test pod with the new image, agent and settings has failed: {failure.Reason.TrimEnd('.')}.",
                 remedy: "Correct the cause, or roll back the change. If the change also has new passwords, the servers "
                     + "have them already, and the binding Secrets get them when up succeeds."));
             return restart with { Risks = [failed] };

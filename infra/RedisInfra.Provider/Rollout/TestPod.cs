@@ -24,7 +24,7 @@ internal sealed class TestPod(
     /// Runs the pod. Returns what its Redis server reports (null if it has no Redis server), or the reason why the pod
     /// doesn't start.
     /// </summary>
-    public async Task<(DataSummary? Found, string? Failure)> RunAsync(
+    public async Task<(DataSummary? Found, TestPodFailure? Failure)> RunAsync(
         JsonObject pod, bool isRedis, Action<string> report, CancellationToken cancellationToken)
     {
         var (reply, failure) = await CallAsync(pod, DescribeAsync, report, cancellationToken);
@@ -32,7 +32,7 @@ internal sealed class TestPod(
             return (null, failure);
         if (reply.Server is { } server && DataSummary.From(server) is { Version: not null } summary)
             return (summary, null);
-        return (null, reply.Message);
+        return (null, new(reply.Message));
 
         Task<AgentReply> DescribeAsync(CancellationToken callCancellation) => isRedis
             ? client.AskAgentAsync(pod.As<V1Pod>(), new AgentCall.Describe(), callCancellation)
@@ -40,7 +40,7 @@ internal sealed class TestPod(
     }
 
     /// <summary>The reply to a call that is made when the pod is ready; or why the pod doesn't start.</summary>
-    public async Task<(TReply? Reply, string? Failure)> CallAsync<TReply>(
+    public async Task<(TReply? Reply, TestPodFailure? Failure)> CallAsync<TReply>(
         JsonObject pod, Func<CancellationToken, Task<TReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
@@ -58,11 +58,12 @@ internal sealed class TestPod(
         }
         catch (KubeException exception)
         {
-            return (default, exception.Message);
+            return (default, new(exception.Message));
         }
         catch (ReadinessException exception)
         {
-            return (default, LastOutput(exception.Last.As<V1Pod>()) ?? exception.Message);
+            var text = LastOutput(exception.Last.As<V1Pod>()) ?? exception.Message;
+            return (default, new(text, exception.Reasons.Any(reason => reason.IsImageRefused)));
         }
         finally
         {
@@ -88,3 +89,7 @@ internal sealed class TestPod(
         },
         cancellationToken);
 }
+
+/// <summary>Why a test pod gave no result.</summary>
+/// <param name="IsImageRefused">Whether the registry doesn't know or denies one of its images.</param>
+internal sealed record TestPodFailure(string Reason, bool IsImageRefused = false);

@@ -150,6 +150,20 @@ public sealed class RestartStackTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Up_ImageCannotBePulled_OffersNoConsentIfTheRegistryRefusesIt(bool isRefused)
+    {
+        var stack = await DeployAsync("standalone");
+        var reason = new NotReadyReason(ReasonKind.ImagePull, "trial", "no image") { IsImageRefused = isRefused };
+        stack.Cluster.WhyNotReady = pod => new ReadinessException("no image", [reason], isTimeout: !isRefused, pod);
+
+        var message = await stack.UpFailsAsync("image: 'registry.example/own:one'", "RI4813 ", "no image");
+
+        Assert.Equal(!isRefused, message.Contains("allowDataLoss", StringComparison.OrdinalIgnoreCase));
+    }
+
+    [Theory]
     [InlineData("image: 'registry.example/own:one'")]
     [InlineData("pod: { pullPolicy: Always }")]
     [InlineData("pod: { initContainers: [ { name: fetch, image: 'busybox:1.37.0' } ] }")]

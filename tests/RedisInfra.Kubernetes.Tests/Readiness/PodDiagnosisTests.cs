@@ -23,11 +23,8 @@ public sealed class PodDiagnosisTests
     }
 
     [Theory]
-    [InlineData("image", ReasonKind.ImagePull, "image \"localhost:1/none:1\" can't be pulled: Failed to pull image "
-        + "\"localhost:1/none:1\": rpc error: code = Unknown desc = "
-        + "failed to pull and unpack image \"localhost:1/none:1\": "
-        + "failed to resolve reference \"localhost:1/none:1\": failed to do request: Head "
-        + "\"http://localhost:1/v2/none/manifests/1\": dial tcp 127.0.0.1:1: connect: connection refused")]
+    [InlineData("image", ReasonKind.ImagePull, "image \"localhost:1/none:1\" can't be pulled: failed to do request: "
+        + "Head \"http://localhost:1/v2/none/manifests/1\": dial tcp 127.0.0.1:1: connect: connection refused")]
     [InlineData("image-name", ReasonKind.ImageName, "image \"UPPER/Case::1\" has an invalid name")]
     [InlineData("cpu", ReasonKind.Unschedulable, "no node takes the pod: 0/1 nodes are available: 1 Insufficient cpu")]
     [InlineData("crash", ReasonKind.CrashLoop, "container \"redis\" ended with exit code 7, restarted 7 times")]
