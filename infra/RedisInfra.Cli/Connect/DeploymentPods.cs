@@ -59,22 +59,35 @@ internal sealed class DeploymentPods(
     }
 
     /// <summary>Asks the pods for their roles now. A proxy that is ready counts as a master.</summary>
-    public async Task<IReadOnlyList<PodRole>> RolesAsync(CancellationToken cancellationToken)
+    public Task<IReadOnlyList<PodRole>> RolesAsync(CancellationToken cancellationToken) =>
+        RolesAsync(PodDiagnosis.IsServing, cancellationToken);
+
+    /// <summary>The server that a script blocks, if it is the only choice. Such a server isn't ready.</summary>
+    public async Task<string?> FindBusyAsync(CancellationToken cancellationToken)
+    {
+        return PodRole.OnlyBusy(await RolesAsync(MayAnswer, cancellationToken));
+
+        static bool MayAnswer(V1Pod pod) =>
+            PodDiagnosis.IsRunning(pod, pod.ServerContainer()) && !PodDiagnosis.HasLostNode(pod);
+    }
+
+    /// <summary>Connects to a pod, and logs in as the user.</summary>
+    public Task<Connection> OpenAsync(string pod, CancellationToken cancellationToken) =>
+        WithTimeoutAsync(pod, cancellationToken => OpenAsync(pod, user, cancellationToken), cancellationToken);
+
+    private async Task<IReadOnlyList<PodRole>> RolesAsync(
+        Func<V1Pod, bool> isAsked, CancellationToken cancellationToken)
     {
         var (pods, _) = await ListAsync(client, @namespace, target, cancellationToken);
         return await Task.WhenAll(pods.Select(async pod =>
         {
-            if (!PodDiagnosis.IsServing(pod))
+            if (!isAsked(pod))
                 return new PodRole(pod.Name(), "not ready");
             if (admin is null)
                 return new PodRole(pod.Name(), PodRole.Proxy);
             return await QueryRoleAsync(pod.Name(), cancellationToken);
         }));
     }
-
-    /// <summary>Connects to a pod, and logs in as the user.</summary>
-    public Task<Connection> OpenAsync(string pod, CancellationToken cancellationToken) =>
-        WithTimeoutAsync(pod, cancellationToken => OpenAsync(pod, user, cancellationToken), cancellationToken);
 
     private static async Task<(List<V1Pod> Pods, int Port)> ListAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)

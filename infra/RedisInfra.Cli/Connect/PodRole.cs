@@ -1,3 +1,4 @@
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Cli.Connect;
@@ -26,6 +27,14 @@ internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
 
         var masters = pods.Where(pod => pod is { Role: "master", Node: null }).ToList();
         return masters is [var only] ? only.Pod : null;
+    }
+
+    /// <summary>The only pod that a script blocks; null if there are several, or if any pod is a master.</summary>
+    public static string? OnlyBusy(IReadOnlyList<PodRole> pods)
+    {
+        var busy = pods.Where(pod => BusyScript.IsReportedIn(pod.Role)).ToList();
+        var hasMaster = pods.Any(pod => pod.Role == "master");
+        return busy is [var only] && !hasMaster ? only.Pod : null;
     }
 
     /// <summary>

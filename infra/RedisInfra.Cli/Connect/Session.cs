@@ -45,14 +45,15 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
         }
 
         session._roles = await pods.RolesAsync(cancellationToken);
-        if (PodRole.First(session._roles) is not { } master)
+        var first = PodRole.First(session._roles) ?? await pods.FindBusyAsync(cancellationToken);
+        if (first is null)
         {
             throw new DiagnosticException(CommandLineErrors.NoSingleMaster.At(
                 pods.Target.Name,
                 $"The pods don't show which one should get the commands ({string.Join("; ", session._roles)})."));
         }
 
-        await session.UseAsync(master, cancellationToken);
+        await session.UseAsync(first, cancellationToken);
         return session;
     }
 

@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 using static RedisInfra.Model.Rollout.ServerData;
@@ -141,13 +142,17 @@ public static class PodDeletion
         remedy: "Run the command again when all pods are ready and no node is being drained.");
 
     /// <summary>The refusal of <c>redisinfra restart</c>, which accepts no consent to a loss.</summary>
-    public static Diagnostic ManualRefusal(PodData pod) =>
-        RolloutErrors.LastCopy.At(
-            pod.Name,
-            "Restarting the pod could lose keys.",
-            cause: CauseOfRefusal(pod),
-            remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the "
-                + "keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
+    public static Diagnostic ManualRefusal(PodData pod)
+    {
+        var giveUp = Docs.Link("To give the keys up instead, see docs/runbooks/delete-data.md#delete-a-pod.");
+        var remedy = pod.Server switch
+        {
+            Unreachable server when BusyScript.IsReportedIn(server.Reason) => BusyScript.Advice,
+            Unreachable => $"Run the command again when the server answers. {giveUp}",
+            _ => $"The server needs either persistence on a volume, or a replica that is in sync. {giveUp}",
+        };
+        return RolloutErrors.LastCopy.At(pod.Name, "Restarting the pod could lose keys.", CauseOfRefusal(pod), remedy);
+    }
 
     private static string WhyNeeded(PodData pod) => pod.Server switch
     {

@@ -13,6 +13,19 @@ public class PodRoleTests
     public void First_WithoutACluster_IsTheOnlyMasterOrAnyProxy(string roles, string? pod) =>
         Assert.Equal(pod, PodRole.First([.. roles.Split(',').Select((role, index) => new PodRole($"{index}", role))]));
 
+    [Theory]
+    [InlineData("BUSY Redis is busy", "0")]
+    [InlineData("slave,BUSY Valkey is busy,not ready", "1")]
+    [InlineData("BUSY Redis is busy,BUSY Redis is busy", null)]
+    [InlineData("master,master,BUSY Redis is busy", null)]
+    [InlineData("slave,not ready", null)]
+    public void OnlyBusy_ScriptBlocksAServer_IsThatServerUnlessThereIsAChoice(string roles, string? pod)
+    {
+        var pods = roles.Split(',').Select((role, index) => new PodRole($"{index}", role));
+
+        Assert.Equal(pod, PodRole.OnlyBusy([.. pods]));
+    }
+
     [Fact]
     public void Owner_OfTwoThatClaimASlot_HasTheLaterEpoch()
     {

@@ -18,6 +18,7 @@ public sealed class AvailabilityRiskTests
         _cache.ChangePod(0, pod => pod with { Agent = reply });
 
         _cache.AssertFindings("RI4945 Failing Warn cache-0");
+        Assert.Contains("emergencies.md#a-script-never-ends", _cache.Evaluate().Findings[0].Message.Remedy);
     }
 
     [Theory]

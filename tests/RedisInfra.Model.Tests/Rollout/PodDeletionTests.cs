@@ -32,6 +32,19 @@ public sealed class PodDeletionTests
     };
 
     [Theory]
+    [InlineData("INFO: BUSY Redis is busy running a script.", "emergencies.md#a-script-never-ends")]
+    [InlineData("it refuses the connection", "when the server answers")]
+    public void ManualRefusal_ServerDoesNotSayWhatItHas_DoesNotAskForPersistence(string reason, string advice)
+    {
+        var pod = new PodData("a-0", IsEphemeral: false, WasReady: true, new Unreachable(reason));
+
+        var remedy = PodDeletion.ManualRefusal(pod).Remedy;
+
+        Assert.Contains(advice, remedy);
+        Assert.DoesNotContain("persistence", remedy);
+    }
+
+    [Theory]
     [InlineData(false, "master of one half")]
     [InlineData(false, "empty master")]
     [InlineData(true, "promoted replica")]

@@ -222,7 +222,8 @@ internal static class ServerRules
         var isAtLimit = error.Contains("max number of clients", StringComparison.Ordinal);
         return Finding.About(
             pod, level, isAtLimit ? HealthErrors.TooManyClients : HealthErrors.RefusesClients,
-            $"The server doesn't serve new clients: {error.TrimEnd('.')}.");
+            $"The server doesn't serve new clients: {error.TrimEnd('.')}.",
+            remedy: BusyScript.IsReportedIn(error) ? BusyScript.Advice : null);
     }
 
     private static Finding CannotUse(string proxy, IReadOnlyList<UnusableServer> servers)
