@@ -278,11 +278,11 @@ public static class HealthErrors
         Remedy: "`redisinfra events` says why the copy has failed. Make room on the volume for a second copy of the "
             + "files, and then run `redisinfra restart` for this pod, which copies them.");
 
-    public static readonly DiagnosticDescriptor ProxyDisconnected = new(
+    public static readonly DiagnosticDescriptor BuffersTooLarge = new(
         "RI4959",
-        Text: "A shard of twemproxy has closed a connection whose buffers were too large.",
+        Text: "A server has closed a connection whose buffers were too large.",
         Cause: "If that was the connection of a proxy, the waiting requests of all its clients have failed.",
-        Remedy: "Request less data in one pipeline, or declare more memory for the pool: see "
+        Remedy: "Request less data in one pipeline, or declare more memory. For twemproxy, see "
             + "docs/reference/topologies.md#large-pipelines.");
 
     public static readonly DiagnosticDescriptor NotServing = new(

@@ -114,7 +114,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. workingPods.SelectMany(ServerRules.FindRisks),
             .. FlushNotes.Find(declaration, workingPods),
             .. LoginRules.Check(observation, workingPods),
-            .. ServerRules.FindDisconnectedProxies(observation, workingPods),
+            .. ServerRules.FindDisconnections(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
             .. new RiskRules(declaration, observation, roster).Check(),

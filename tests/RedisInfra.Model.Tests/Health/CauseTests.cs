@@ -91,7 +91,7 @@ public sealed class CauseTests
             RecentClientEvictions = evictions,
         };
         _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(report) });
-        _cache.AssertFindings();
+        _cache.AssertFindings(evictions == 0 ? [] : ["RI4959 Ok Warn cache-0"]);
 
         ReportPool(s_fence, new ShardAnswer("cache-2") { Fence = s_fence });
 

@@ -127,14 +127,28 @@ internal static class ServerRules
     }
 
     /// <summary>
-    /// The shards of twemproxy that have closed connections because of their buffers. In other topologies, that only
-    /// affects the client that has caused it.
+    /// The servers that have closed connections because of their buffers. Without twemproxy, that only affects the
+    /// clients with the largest buffers, so it is only a note.
     /// </summary>
-    public static IEnumerable<Finding> FindDisconnectedProxies(Observation observation, IEnumerable<ObservedPod> pods)
-    {
-        if (!observation.Topologies.OfType<ObservedTopology.Pool>().Any())
-            yield break;
+    public static IEnumerable<Finding> FindDisconnections(Observation observation, IEnumerable<ObservedPod> pods) =>
+        observation.Topologies.OfType<ObservedTopology.Pool>().Any()
+            ? FindDisconnectedProxies(pods)
+            : pods.Select(FindEvictedClients).OfType<Finding>();
 
+    private static Finding? FindEvictedClients(ObservedPod pod)
+    {
+        if (pod.Agent?.Health is not { RecentClientEvictions: > 0 and var evictions })
+            return null;
+        var text = $"The server has evicted {Amounts.Count(evictions, "client")} within "
+            + $"{Amounts.About(HealthReport.SyncWindow)} at its maxmemory-clients.";
+        var message = HealthErrors.BuffersTooLarge.At(
+            "", text, cause: "Its log has their addresses, in the lines with \"Evicting client\".",
+            remedy: "Send smaller values and pipelines, or raise resources.memory.");
+        return new(HealthLevel.Ok, message) { Subjects = [pod.Name] };
+    }
+
+    private static IEnumerable<Finding> FindDisconnectedProxies(IEnumerable<ObservedPod> pods)
+    {
         foreach (var pod in pods)
         {
             var health = pod.Agent?.Health ?? new();
@@ -145,7 +159,7 @@ internal static class ServerRules
                 continue;
             var text = $"The shard has closed {Amounts.Count(closed, "connection")} within "
                 + $"{Amounts.About(HealthReport.SyncWindow)} at its client-output-buffer-limit or maxmemory-clients.";
-            yield return Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ProxyDisconnected, text);
+            yield return Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.BuffersTooLarge, text);
         }
     }
 

@@ -23,7 +23,7 @@ public static class ManualRestart
     [
         HealthErrors.SinglePointOfFailure, HealthErrors.NoSafePlacement, HealthErrors.CertificateExpires,
         HealthErrors.TooManyClients, HealthErrors.RepeatedFullSyncs, HealthErrors.MemoryGuardActed,
-        HealthErrors.ProxyKilled, HealthErrors.ProxyDisconnected, HealthErrors.WritesLost,
+        HealthErrors.ProxyKilled, HealthErrors.BuffersTooLarge, HealthErrors.WritesLost,
         HealthErrors.Suspended, ServerErrors.MemoryFull, BackupErrors.ScheduleFailing, SharedErrors.NoUsableBackup,
         SharedErrors.RetentionFailing, SharedErrors.KeysDropped, SharedErrors.HoldCheckFailed,
         ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded, SharedErrors.BackupKeyChanged,
