@@ -59,6 +59,16 @@ public static class PodDiagnosis
     public static bool IsRunning(V1Pod pod, string container) =>
         Statuses(pod).Any(status => status.Name == container && status.State?.Running is not null);
 
+    /// <summary>How and when each unready container has last ended.</summary>
+    public static IEnumerable<(string Description, DateTime Time)> LastTerminations(V1Pod pod)
+    {
+        foreach (var container in Statuses(pod).Where(status => !status.Ready))
+        {
+            if ((container.State?.Terminated ?? container.LastState?.Terminated) is { FinishedAt: { } time } exit)
+                yield return (ContainerDiagnosis.DescribeExit(container.Name, exit), time.ToUniversalTime());
+        }
+    }
+
     /// <summary>The time that the pod's containers get to stop.</summary>
     public static TimeSpan GracePeriod(V1Pod pod) =>
         TimeSpan.FromSeconds(pod.Spec?.TerminationGracePeriodSeconds ?? DefaultGraceSeconds);

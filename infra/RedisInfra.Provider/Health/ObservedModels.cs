@@ -70,6 +70,8 @@ internal static class ObservedModels
             WasReady = PodDiagnosis.WasReady(pod),
             IsTerminating = pod.IsTerminating(),
             State = reason ?? PodDiagnosis.Describe(pod),
+            Terminations =
+                [.. PodDiagnosis.LastTerminations(pod).Select(end => new Termination(end.Description, end.Time))],
             Pvcs = [.. pod.Pvcs()],
             DataPvcs = [.. PodDiagnosis.DataPvcs(pod)],
             DataLocation = DataLocation.Describe(pod.Spec, pod.Name()),

@@ -109,6 +109,15 @@ public sealed class PodDiagnosisTests
     }
 
     [Fact]
+    public void LastTerminations_ContainersHaveEnded_OnlyNamesUnreadyOnes()
+    {
+        var termination = Assert.Single(PodDiagnosis.LastTerminations(Recorded.Load("oom").Pod));
+
+        Assert.Contains("OOMKilled", termination.Description);
+        Assert.Empty(PodDiagnosis.LastTerminations(Recorded.Load("port-a").Pod));
+    }
+
+    [Fact]
     public void Diagnose_ReadyPodThatWasRestarted_IsFine()
     {
         var recorded = Recorded.Load("port-a");

@@ -67,6 +67,23 @@ public sealed class AvailabilityRiskTests
         Assert.Equal(expected, Assert.Single(_cache.Evaluate().Findings).Message.Text);
     }
 
+    [Theory]
+    [InlineData(true, "The pod isn't ready: it loads. At 2026-03-01 12:00 UTC, redis was killed.")]
+    [InlineData(false, "The pod isn't ready: redis was killed, restarted once; it loads.")]
+    public void Evaluate_UnreadyContainerHasEnded_NamesItsTerminationOnce(bool isRunning, string expected)
+    {
+        _cache.ChangePod(0, pod => pod with
+        {
+            IsReady = false,
+            IsRunning = isRunning,
+            State = "redis was killed, restarted once",
+            Terminations = [new("redis was killed", TestDeployment.Now)],
+            Agent = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "it loads") },
+        });
+
+        Assert.Equal(expected, Assert.Single(_cache.Evaluate().Findings).Message.Text);
+    }
+
     [Fact]
     public void Evaluate_ServiceIsBeingDeleted_FailsTheUpdate()
     {

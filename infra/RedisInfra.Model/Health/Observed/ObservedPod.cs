@@ -52,6 +52,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>What Kubernetes says about a pod that isn't ready, such as "Pending".</summary>
     public string State { get; init; } = "";
 
+    /// <summary>The last termination of each unready container that has ever ended.</summary>
+    public ImmutableArray<Termination> Terminations { get; init; } = [];
+
     /// <summary>The names of all PVCs that the pod mounts.</summary>
     public ImmutableArray<string> Pvcs { get; init; } = [];
 
@@ -91,6 +94,10 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The answer of a Redis server to INFO; null if there is none.</summary>
     public InfoText? ReadInfo() => Agent?.Health?.Info is { Length: > 0 } info ? InfoText.Parse(info) : null;
 }
+
+/// <summary>The end of one run of a container.</summary>
+/// <param name="Description">How it has ended, as a clause that names the container.</param>
+public sealed record Termination(string Description, DateTimeOffset Time);
 
 /// <summary>The reason why an agent couldn't be asked.</summary>
 /// <param name="Reason">The error, as a clause.</param>

@@ -61,7 +61,19 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
 
     private Finding? CauseOf(ObservedPod pod) =>
         NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? CutOffReplica(pod)
-        ?? ServerRules.FindFailure(pod) ?? FarBehind(pod) ?? NotReady(pod) ?? AgentUnreachable(pod);
+        ?? CauseInside(pod) ?? AgentUnreachable(pod);
+
+    /// <summary>A server that loads its data doesn't know that it was killed, so the terminations are added.</summary>
+    private Finding? CauseInside(ObservedPod pod)
+    {
+        if ((ServerRules.FindFailure(pod) ?? FarBehind(pod) ?? NotReady(pod)) is not { } finding)
+            return null;
+
+        var text = finding.Message.Text;
+        var unmentioned = pod.Terminations.Where(end => !text.Contains(end.Description, StringComparison.Ordinal));
+        var sentences = unmentioned.Select(end => $" At {Format(end.Time)}, {end.Description}.");
+        return finding with { Message = finding.Message with { Text = text + string.Concat(sentences) } };
+    }
 
     private Finding? NodeDown(ObservedPod pod)
     {
