@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Testing;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Shared;
 
@@ -12,7 +13,8 @@ namespace RedisInfra.Stacks.Tests;
 [Collection("PULUMI_CONFIG")]
 public sealed class ProductionChecklistTests
 {
-    private const string Secured = "protect: true, tls: {}, monitoring: {}";
+    private const string Admitted = "metricsClients: [ { namespace: monitoring } ]";
+    private const string Secured = $"protect: true, tls: {{}}, monitoring: {{}}, {Admitted}";
     private const string Twemproxy = "topology: twemproxy, proxy: { image: 'registry.example/twemproxy:0.5.0' }";
 
     [Fact]
@@ -48,7 +50,42 @@ public sealed class ProductionChecklistTests
         Assert.Equal(lacksSpread, items.Contains("spread"));
     }
 
+    [Theory]
+    [InlineData("topology: cluster, monitoring: {}", true)]
+    [InlineData("topology: zookeeper, monitoring: {}", true)]
+    [InlineData($"{Twemproxy}, monitoring: {{}}, pools: {{ a: {{ shards: 2, replicasPerShard: 1 }} }}", true)]
+    [InlineData($"topology: cluster, monitoring: {{ alerts: false }}, {Admitted}", true)]
+    [InlineData("topology: cluster, monitoring: {}, networkPolicy: false", false)]
+    [InlineData($"topology: cluster, monitoring: {{}}, {Admitted}, stopped: true", false)]
+    public async Task FindGaps_MonitoringIsDeclared_NeedsAlertsAndAReader(string settings, bool lacksMonitoring) =>
+        Assert.Equal(lacksMonitoring, (await FindGapsAsync($"one: {{ {settings} }}")).Contains("monitoring"));
+
+    [Fact]
+    public async Task FindGaps_PrometheusRuleIsNotFound_LacksMonitoringUnlessItWasUnreadable()
+    {
+        var (declaration, _) = await DeclareAsync($"one: {{ topology: cluster, {Secured} }}");
+        var unreadable = new Gap(Kinds.PrometheusRule, Name: null, "no answer");
+
+        Assert.Contains("PrometheusRule is missing", RiskWith());
+        Assert.Contains("Prometheus operator", RiskWith(unreadable with { IsNotServed = true }));
+        Assert.Null(RiskWith(unreadable));
+
+        string? RiskWith(params Gap[] gaps) => ProductionChecklist
+            .FindGaps(declaration, new(DateTimeOffset.UnixEpoch) { Gaps = [.. gaps] }, isProtected: true, [])
+            .SingleOrDefault(gap => gap.Item == "monitoring")?.Risk;
+    }
+
+    /// <summary>The items that are missing when all declared objects exist.</summary>
     private static async Task<List<string>> FindGapsAsync(string yaml, params Prediction[] predictions)
+    {
+        var (declaration, isProtected) = await DeclareAsync(yaml);
+        var objects = declaration.Objects.Select(declared => new ObservedObject(declared.Kind, declared.Name, "", []));
+        var observation = new Observation(DateTimeOffset.UnixEpoch) { Objects = [.. objects] };
+        var gaps = ProductionChecklist.FindGaps(declaration, observation, isProtected, predictions);
+        return [.. gaps.Select(gap => gap.Item)];
+    }
+
+    private static async Task<(Declaration Declaration, bool IsProtected)> DeclareAsync(string yaml)
     {
         var mocks = new DeclarationMocks();
         var isProtected = false;
@@ -58,7 +95,7 @@ public sealed class ProductionChecklistTests
             isProtected = deployment.Protect is true;
             _ = deployment.Declare().ToList();
         });
-        return [.. ProductionChecklist.FindGaps(mocks.Declared!, isProtected, predictions).Select(gap => gap.Item)];
+        return (mocks.Declared!, isProtected);
     }
 
     private sealed class DeclarationMocks : IMocks

@@ -26,6 +26,7 @@ internal static class MonitoringWatch
             return;
 
         new NetworkPolicies(scope).WarnOfClosedMetrics();
+        scope.Inventory.HasClosedMetrics |= ClientRules.AreMetricsClosed(scope.Args);
         if (scope is RedisScope redisScope)
         {
             Exporter.Declare(redisScope, watched);

@@ -38,11 +38,13 @@ internal static class ClientRules
         return violations;
     }
 
+    public static bool AreMetricsClosed(RedisInfraArgs args) => args.NetworkPolicy && args.MetricsClients.Count == 0;
+
     /// <summary>Warns if the NetworkPolicy lets nobody read the metrics of a component that has metrics.</summary>
     public static Violations WarnOfClosedMetrics(string where, RedisInfraArgs args)
     {
         var violations = new Violations(where);
-        if (args.NetworkPolicy && args.MetricsClients.Count == 0)
+        if (AreMetricsClosed(args))
         {
             violations.Add(
                 ArgumentErrors.ClientsBlocked, nameof(args.MetricsClients),

@@ -54,6 +54,9 @@ internal sealed class Inventory
     /// <summary>Whether clients can only connect with TLS. It is set with the preflight.</summary>
     public bool RequiresTls { get; set; }
 
+    /// <inheritdoc cref="Declaration.HasClosedMetrics"/>
+    public bool HasClosedMetrics { get; set; }
+
     /// <summary>Whether the component is stopped. It is set with the preflight.</summary>
     public bool IsStopped { get; set; }
 
@@ -121,6 +124,7 @@ internal sealed class Inventory
         {
             Redundancy = Redundancy,
             RequiresTls = RequiresTls,
+            HasClosedMetrics = HasClosedMetrics,
             Restores = _restores is [] ? null : _restores,
             Groups = _groups.Count == 0 ? null : [.. _groups],
             IsStopped = IsStopped,

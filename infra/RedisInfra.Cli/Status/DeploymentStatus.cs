@@ -135,7 +135,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
                 || deployment.ReadLogins().Any(login => !login.IsKnownFrom(observation)),
             Endpoints = deployment.ReadEndpoints(),
             Totals = declaration.IsStopped ? null : DeploymentTotals.From(declaration, observation),
-            Gaps = [.. ProductionChecklist.FindGaps(declaration, deployment.IsProtected, health.Predictions)],
+            Gaps =
+                [.. ProductionChecklist.FindGaps(declaration, observation, deployment.IsProtected, health.Predictions)],
         };
     }
 

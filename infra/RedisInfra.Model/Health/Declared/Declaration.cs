@@ -17,6 +17,10 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RequiresTls { get; init; }
 
+    /// <summary>Whether monitoring is declared, but the NetworkPolicy lets nobody read the metrics.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasClosedMetrics { get; init; }
+
     /// <summary>The name that the record of a restore would have, for each pool; null without Redis.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Restores { get; init; }

@@ -18,6 +18,7 @@ public static class Kinds
     public const string Job = "Job";
     public const string EndpointSlice = "EndpointSlice";
     public const string ServiceMonitor = "ServiceMonitor";
+    public const string PrometheusRule = "PrometheusRule";
 
     /// <summary>The kinds without which it isn't known whether an update loses writes.</summary>
     public static IReadOnlyList<string> Decisive { get; } = [Pod, StatefulSet, Deployment, Service];
@@ -30,12 +31,12 @@ public static class Kinds
         Budget => "policy/v1",
         EndpointSlice => "discovery.k8s.io/v1",
         "NetworkPolicy" => "networking.k8s.io/v1",
-        ServiceMonitor or "PrometheusRule" => "monitoring.coreos.com/v1",
+        ServiceMonitor or PrometheusRule => "monitoring.coreos.com/v1",
         _ => "v1",
     };
 
     /// <summary>Whether the kind belongs to an operator, without which its objects aren't created.</summary>
-    public static bool IsOptional(string kind) => kind is ServiceMonitor or "PrometheusRule";
+    public static bool IsOptional(string kind) => kind is ServiceMonitor or PrometheusRule;
 
     /// <summary>Whether the kind has no namespace, so that many users aren't allowed to read it.</summary>
     public static bool IsClusterWide(string kind) => kind is Node or Volume;
