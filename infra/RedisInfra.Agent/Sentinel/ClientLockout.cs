@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Resp;
 
@@ -12,8 +13,6 @@ namespace RedisInfra.Agent.Sentinel;
 /// </summary>
 internal sealed class ClientLockout(ServerFiles files, LocalServer server)
 {
-    private const string Bind = "bind";
-
     /// <summary>Only has to last until the clients are disconnected.</summary>
     private const string PauseMs = "500";
 
@@ -33,7 +32,7 @@ internal sealed class ClientLockout(ServerFiles files, LocalServer server)
 
         // Otherwise, a write could be applied while its reply is lost, and the client would repeat the write.
         await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
-        await server.SetAsync(Bind, "");
+        await server.SetAsync(ServerSetup.Bind, "");
 
         // A client that hasn't logged in yet counts as the default user. One pipeline leaves it no time to log in.
         var users = (await server.SendAsync("ACL", "USERS")).Items.Select(user => user.Text)
@@ -43,7 +42,7 @@ internal sealed class ClientLockout(ServerFiles files, LocalServer server)
 
     public async Task EndAsync()
     {
-        await server.SetAsync(Bind, files.DeclaredValue(Bind, "* -::*"));
+        await server.SetAsync(ServerSetup.Bind, files.DeclaredBind);
         files.Save(files.State with { AreClientsLockedOut = false });
     }
 }

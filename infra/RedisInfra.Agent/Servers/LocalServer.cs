@@ -5,6 +5,7 @@ using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -82,7 +83,12 @@ internal sealed class LocalServer(ServerFiles files)
     public async Task<ServerSetup> ReadSetupAsync()
     {
         var users = (await SendAsync("ACL", "LIST")).Items.Select(user => user.Text);
-        return new(users.ToDictionary(line => line.Split(' ')[1]), await GetSettingsAsync("*"));
+        var settings = await GetSettingsAsync("*");
+
+        // A switchover and a takeover keep clients away on purpose. No update may revert that, or expect it later.
+        if (files.State.AreClientsLockedOut || WriteFence.In(settings) is not null)
+            settings[ServerSetup.Bind] = files.DeclaredBind;
+        return new(users.ToDictionary(line => line.Split(' ')[1]), settings);
     }
 
     public async Task<Dictionary<string, string>> GetSettingsAsync(params string[] names)

@@ -48,6 +48,9 @@ internal sealed class ServerFiles
     /// <summary>The declared maxmemory that applies to this server now, in bytes; 0 for none.</summary>
     public long MaxMemory { get; private set; }
 
+    /// <summary>The addresses at which the server listens, unless its clients are kept away.</summary>
+    public string DeclaredBind => DeclaredValue(ServerSetup.Bind, "* -::*");
+
     public DataFolder Data { get; }
 
     public ClusterFiles Cluster { get; }

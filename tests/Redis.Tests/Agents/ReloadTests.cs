@@ -1,6 +1,8 @@
+using System.Net.Sockets;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Agents;
@@ -93,6 +95,45 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
         Assert.Equal([Unsafe], await DriftAsync());
         Assert.Equal(" 1073741824", await SettingsAsync("notify-keyspace-events", "maxmemory"));
         Assert.NotEqual("", await SettingsAsync("save"));
+    }
+
+    [Theory]
+    [InlineData("bind", "")]
+    [InlineData("bind", "127.0.0.1")]
+    [InlineData("port", "0")]
+    public async Task Drift_ClientPortWasClosedByHand_IsFound_AndAnUpdateOpensIt(string setting, string value)
+    {
+        var revision = Pod.Mount();
+        await StartAsync();
+        await AskAsync("CONFIG", "SET", setting, value);
+        await Assert.ThrowsAsync<SocketException>(async () => await Pod.ConnectAsync(PodLayout.ServerPort, Deadline));
+
+        // Neither a new agent nor a reload without an update may take the change for the declaration.
+        await Pod.StartAgentAsync(Deadline);
+        Pod.Mount();
+        await Pod.UntilLoggedAsync("\"reload\"", Deadline);
+        var health = await CallAsync(new AgentCall.CheckHealth { FindsDrift = true });
+        Assert.Equal(new(IsUser: false, setting) { ClosesClientPort = true }, Assert.Single(health.Drift!));
+
+        await ReloadAsync(revision);
+
+        Assert.Equal("PONG", await AskAsAsync("default", LocalPod.Password, "PING"));
+        Assert.Empty(await DriftAsync());
+    }
+
+    [Fact]
+    public async Task Drift_ATakeoverHasHiddenTheServer_AnUpdateKeepsItHidden()
+    {
+        var revision = Pod.Mount();
+        await StartAsync();
+        await AskAsync("CONFIG", "SET", WriteFence.ReplicasSetting, $"{WriteFence.Closed}", "bind", "");
+
+        await ReloadAsync(revision);
+
+        Assert.Equal("", await SettingsAsync("bind"));
+        Assert.Empty(await DriftAsync());
+        await AskAsync("CONFIG", "SET", WriteFence.ReplicasSetting, "0", "bind", Pod.Address);
+        Assert.Empty(await DriftAsync());
     }
 
     [Fact]

@@ -21,6 +21,15 @@ public sealed class AvailabilityRiskTests
         Assert.Contains("emergencies.md#a-script-never-ends", _cache.Evaluate().Findings[0].Message.Remedy);
     }
 
+    [Fact]
+    public void Evaluate_ClientPortWasClosedByHand_IsFailing()
+    {
+        var change = new ManualChange(IsUser: false, "bind") { ClosesClientPort = true };
+        _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(new()), ManualChanges = [change] });
+
+        _cache.AssertFindings("RI4945 Failing Warn cache-0");
+    }
+
     [Theory]
     [InlineData("0-16383", "RI4933 AtRisk")]
     [InlineData("0-8191", "RI4933 Failing")]

@@ -45,6 +45,7 @@ public sealed class CauseTests
     [InlineData("notify-keyspace-events", "Ok")]
     [InlineData("appendonly", "AtRisk")]
     [InlineData("tls-auth-clients", "AtRisk")]
+    [InlineData("bind", "AtRisk")]
     [InlineData("maxmemory-samples", "Ok")]
     public void Evaluate_SettingWasChangedByHand_IsOnlyANoteIfItIsHarmless(string setting, string level)
     {

@@ -19,6 +19,9 @@ public sealed record ServerSetup(
     /// <summary>The end of the process title of a cluster's replica that delays its election after a cut.</summary>
     internal const string CutOffMark = "redisinfra:cut-off";
 
+    /// <summary>The setting with the addresses at which the server listens.</summary>
+    internal const string Bind = "bind";
+
     private const string NoFailover = "cluster-replica-no-failover";
 
     /// <summary>
@@ -28,8 +31,7 @@ public sealed record ServerSetup(
     private static readonly string[] s_ignored =
     [
         "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
-        "repl-diskless-sync-delay", "bind",
-        "proc-title-template", "cluster-node-timeout", "cluster-allow-replica-migration",
+        "repl-diskless-sync-delay", "proc-title-template", "cluster-node-timeout", "cluster-allow-replica-migration",
     ];
 
     private string Title => Settings.GetValueOrDefault("proc-title-template", "");
@@ -52,8 +54,11 @@ public sealed record ServerSetup(
         var users = Users.Keys.Union(now.Users.Keys)
             .Where(name => ComparableRulesOf(name) != now.ComparableRulesOf(name))
             .Select(name => new ManualChange(IsUser: true, name));
-        var settings = ChangedIn(now)
-            .Select(setting => new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value));
+        var settings = ChangedIn(now).Select(setting =>
+            new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value)
+            {
+                ClosesClientPort = now.HasClosedClientPort(setting),
+            });
         return [.. users, .. settings];
     }
 
@@ -85,6 +90,14 @@ public sealed record ServerSetup(
         var firstGrant = Array.FindLastIndex(words, word => !word.StartsWith('+')) + 1;
         return string.Join(' ', words.Take(firstGrant).Concat(words.Skip(firstGrant).Order(StringComparer.Ordinal)));
     }
+
+    /// <param name="expected">A setting that has another value in this report.</param>
+    private bool HasClosedClientPort(KeyValuePair<string, string> expected) => expected.Key switch
+    {
+        "port" or "tls-port" => expected.Value != "0",
+        Bind => !Settings[Bind].Split(' ').Any(address => address.TrimStart('-') is "*" or "0.0.0.0"),
+        _ => false,
+    };
 
     private bool IsIgnored(string setting, ServerSetup now) => setting switch
     {

@@ -54,6 +54,8 @@ internal static class ServerRules
             return FindMissingPeers(pod.Name, health) ?? TimedOut(pod, health);
         if (health.ClientError is { } clientError && info is not { IsLoading: true })
             return RefusesClients(pod.Name, level, clientError);
+        if (pod.ManualChanges.FirstOrDefault(change => change.ClosesClientPort) is { } closing)
+            return ClosedByHand(pod.Name, closing.Name);
         if (FindMissingPeers(pod.Name, health) is { } missingPeers)
             return missingPeers;
         if (health is { WriteError: not null, MinReplicas: WriteFence.Closed })
@@ -239,6 +241,11 @@ internal static class ServerRules
             $"The server doesn't serve new clients: {error.TrimEnd('.')}.",
             remedy: BusyScript.IsReportedIn(error) ? BusyScript.Advice : null);
     }
+
+    private static Finding ClosedByHand(string pod, string setting) => Finding.About(
+        pod, HealthLevel.Failing, HealthErrors.RefusesClients,
+        $"The server doesn't listen where its clients connect, because the setting {setting} was changed by hand.",
+        remedy: "Run `redisinfra up`, which reverts that without a restart.");
 
     private static Finding CannotUse(string proxy, IReadOnlyList<UnusableServer> servers)
     {

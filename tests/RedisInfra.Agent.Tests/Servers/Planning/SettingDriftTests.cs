@@ -32,4 +32,23 @@ public class SettingDriftTests
                 [setting] = value,
             });
     }
+
+    [Theory]
+    [InlineData("bind", "* -::*", "", true)]
+    [InlineData("bind", "* -::*", "127.0.0.1 ::1", true)]
+    [InlineData("bind", "* -::*", "0.0.0.0", false)]
+    [InlineData("bind-source-addr", "", "127.0.0.1", false)]
+    [InlineData("port", "6379", "7000", true)]
+    [InlineData("port", "0", "6379", false)]
+    [InlineData("tls-port", "6380", "0", true)]
+    public void Drift_NetworkSetting_SaysWhetherClientsAreRefused(
+        string setting, string before, string now, bool closesClientPort)
+    {
+        var change = Assert.Single(SetupWith(before).Drift(SetupWith(now)));
+
+        Assert.Equal(closesClientPort, change.ClosesClientPort);
+
+        ServerSetup SetupWith(string value) =>
+            new(new Dictionary<string, string>(), new Dictionary<string, string> { [setting] = value });
+    }
 }
