@@ -15,7 +15,7 @@ internal static class MemberStatusReader
         var replies = await send(
         [
             RespCommand.Create("CLUSTER", "NODES"), RespCommand.Create("CLUSTER", "INFO"),
-            RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"),
+            RespCommand.Create("INFO", "server", "replication", "persistence", "memory", "keyspace"),
             RespCommand.Create(
                 "CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover, ClusterSettings.Title),
             RespCommand.Create("PING"),

@@ -79,7 +79,7 @@ internal sealed class Switchover(
             IsMasterLeaving = _state.IsMasterLeaving,
             Order = actions.LastOrder,
         };
-        var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        var decision = await DecideAsync(input);
         await HoldWritesAsync(decision, self);
         await ExecuteAsync(decision, self);
         if (decision.Step == NodeStep.Stop)
@@ -111,11 +111,20 @@ internal sealed class Switchover(
             WantedReplica = request.Replica,
             Order = actions.LastOrder,
         };
-        var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        var decision = await DecideAsync(input);
         if (decision.Step != NodeStep.SwitchOver)
             return new(AgentOutcome.Refused, decision.Reason);
         await ExecuteAsync(decision, self);
         return new(AgentOutcome.Done, decision.Reason);
+    }
+
+    private async Task<NodeDecision> DecideAsync(SwitchoverInput input)
+    {
+        var askedAt = _pod.Time.GetTimestamp();
+        var info = await server.InfoAsync("server");
+        var answers = await peers.QueryAsync(input.Replicas, s_answerTimeout);
+        input = input with { ServerTimeUsec = info.ServerTimeUsec, QueryTime = _pod.Time.GetElapsedTime(askedAt) };
+        return SwitchoverPlanner.Next(input, answers);
     }
 
     private async Task ExecuteAsync(NodeDecision decision, NodeRecord self)

@@ -11,7 +11,10 @@ namespace RedisInfra.Agent.Sentinel;
 internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespValue[]>> send)
 {
     private static readonly RespCommand[] s_memberCommands =
-        [RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Create("PING")];
+    [
+        RespCommand.Create("INFO", "server", "replication", "persistence", "memory", "keyspace"),
+        RespCommand.Create("PING"),
+    ];
 
     /// <param name="pingSeconds">The seconds between the pings of a master.</param>
     /// <param name="inSyncOffset">The offset that a replica must have acknowledged to be in sync.</param>

@@ -275,7 +275,10 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     }
 
     private MemberInput InputOf(MemberReport self, SentinelObservation set, long observedAt) => new(
-        self, set, Port, _state.Decision, Pod.Time.GetElapsedTime(_state.DecidedAt, observedAt), Pod.Time.GetUtcNow());
+        self, set, Port, _state.Decision, Pod.Time.GetElapsedTime(_state.DecidedAt, observedAt), Pod.Time.GetUtcNow())
+    {
+        QueryTime = Pod.Time.GetElapsedTime(observedAt),
+    };
 
     private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
     {

@@ -73,6 +73,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>Whether the member refuses writes because it can't write its files.</summary>
     public bool HasDiskError { get; init; }
 
+    /// <inheritdoc cref="InfoText.ServerTimeUsec"/>
+    public long ServerTimeUsec { get; init; }
+
     /// <summary>Whether the member has loaded an append-only file at its start.</summary>
     public bool IsFromAof { get; init; }
 
@@ -89,7 +92,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
 
     /// <summary>What a server says, without what only its agent knows.</summary>
     /// <param name="host">The member's host name.</param>
-    /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
+    /// <param name="info">The sections server, replication, persistence, memory and keyspace of its INFO.</param>
     /// <param name="pingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
     /// <param name="inSyncOffset">The offset that a replica must have acknowledged to be in sync.</param>
     public static MemberReport From(
@@ -112,6 +115,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
             InSync = ReplicaLink.InSync(info, inSyncOffset),
             IsPromotable = info.Number("slave_priority") > 0,
+            ServerTimeUsec = info.ServerTimeUsec,
         };
 
     /// <summary>

@@ -298,6 +298,14 @@ public static class HealthErrors
         Cause: "That is normal for some seconds after a failover, and while slots move.",
         Remedy: "If the disagreement lasts, run `redisinfra up`.");
 
+    public static readonly DiagnosticDescriptor ClocksDiffer = new(
+        "RI4963",
+        Text: "The clocks of a replica and its master differ by more than 30 s.",
+        Cause: "After a failover, keys would expire too early or too late, so no planned switchover promotes this "
+            + "replica.",
+        Remedy: "Synchronize the clocks of both nodes, for example with NTP. If the master's clock is behind, correct "
+            + "it gradually, because a jump would also expire keys early.");
+
     public static readonly DiagnosticDescriptor ServerUnchecked = new(
         "RI4970",
         Text: "A server couldn't be checked.",

@@ -116,6 +116,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. LoginRules.Check(observation, workingPods),
             .. ServerRules.FindDisconnections(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
+            .. ClockRules.Check(workingPods),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
             .. new RiskRules(declaration, observation, roster).Check(),
             .. placement.Findings,

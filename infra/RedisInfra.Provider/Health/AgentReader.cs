@@ -25,6 +25,7 @@ internal sealed class AgentReader(
     private const string Silence = "its agent doesn't answer in time";
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource<ObservedPod>> _firstAnswers = new();
+    private readonly long _startedAt = time.GetTimestamp();
 
     /// <summary>Whether to ask for users and settings that were changed by hand, too.</summary>
     public bool FindsDrift { get; init; }
@@ -99,8 +100,10 @@ internal sealed class AgentReader(
 
             // An agent that greets is alive. On a busy node, giving up early and asking again only doubles its work.
             using var limit = new AnswerLimit(Timeouts.Read, time, cancellationToken);
+            var askedAt = time.GetElapsedTime(_startedAt);
             var reply = await PodAgent.AskAsync(tunnel, new AgentRequest(credential, call), limit.Token);
-            var answered = WithReply(pod, reply, findsDrift);
+            var times = (askedAt, time.GetElapsedTime(_startedAt));
+            var answered = WithReply(pod, reply, findsDrift) with { AgentTimes = times };
             if (relayPort is null || reply.Health is not { ClientError: null })
                 return (answered, null);
 

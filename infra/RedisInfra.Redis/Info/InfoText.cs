@@ -28,6 +28,9 @@ public sealed class InfoText
     /// <summary>Whether the server is loading its files, from the section persistence.</summary>
     public bool IsLoading => Number("loading") != 0;
 
+    /// <summary>The server's clock in microseconds since 1970, from the section server; 0 if it is unknown.</summary>
+    public long ServerTimeUsec => Number("server_time_usec");
+
     /// <summary>The number of indexes of the search module. The default sections of INFO lack it.</summary>
     public long SearchIndexes => Number("search_number_of_indexes");
 

@@ -18,6 +18,9 @@ internal abstract class SimulatedPod
 {
     private const string AccessVersion = "..1";
 
+    /// <summary>The Unix time at which a world begins, in milliseconds.</summary>
+    private const long ClockStart = 1_800_000_000_000;
+
     private readonly World _world;
     private long _agentStartsAt;
     private long _containerStartsAt;
@@ -71,6 +74,9 @@ internal abstract class SimulatedPod
     /// <summary>The time that the agent needs to answer a peer, because it is starved of CPU.</summary>
     public int AgentDelay { get; set; }
 
+    /// <summary>How far the server's clock is ahead. The agent's clock is always right.</summary>
+    public long ClockError { get; set; }
+
     public bool IsFrozen => Now < FrozenUntil;
 
     public bool IsCongested => Now < CongestedUntil;
@@ -101,7 +107,8 @@ internal abstract class SimulatedPod
     protected virtual string ConfigFiles => Files.Read(PodLayout.Config) + "\n" + Files.Read(PodLayout.NodeConfig);
 
     /// <summary>The section "server" of INFO.</summary>
-    protected virtual string ServerInfo => $"process_id:{Process!.Id}\n";
+    protected virtual string ServerInfo =>
+        $"process_id:{Process?.Id}\nserver_time_usec:{(ClockStart + Now + ClockError) * 1000}\n";
 
     private bool ReachesApiServer => _world.Datacenter.Reaches(this, Traffic.ApiServer);
 

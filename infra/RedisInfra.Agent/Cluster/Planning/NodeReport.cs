@@ -54,6 +54,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="ClusterMemberStatus.HasDiskError"/>
     public bool HasDiskError { get; init; }
 
+    /// <inheritdoc cref="InfoText.ServerTimeUsec"/>
+    public long ServerTimeUsec { get; init; }
+
     /// <summary>Reads the answers of a server.</summary>
     /// <param name="info">CLUSTER INFO and INFO of a server that isn't loading.</param>
     /// <param name="nodes">CLUSTER NODES.</param>
@@ -69,6 +72,7 @@ public sealed record NodeReport(NodeTable? Nodes)
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
             IsClusterUp = ReplicaLink.IsClusterUp(info),
             HasRestarted = ReplicaLink.WasNeverUp(info),
+            ServerTimeUsec = info.ServerTimeUsec,
         };
 
     /// <summary>

@@ -34,4 +34,10 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
 
     /// <summary>The last failover order; null if this switchover has given none.</summary>
     public NodeOrder? Order { get; init; }
+
+    /// <summary>The clock of this member's server; 0 if it is unknown.</summary>
+    public long ServerTimeUsec { get; init; }
+
+    /// <summary>The time within which this server and its replicas have reported their clocks.</summary>
+    public TimeSpan QueryTime { get; init; }
 }

@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Cluster.Planning;
 
@@ -61,9 +62,11 @@ public static class SwitchoverPlanner
             return Finish(input, reason);
         }
 
-        var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
-        if (current.MaxBy(host => Rank(answers[host])) is not { } best)
+        var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true }).ToList();
+        if (PreferRightClocks(input, current, answers).MaxBy(host => Rank(answers[host])) is not { } best)
             return AwaitReplicas(input, candidates);
+        if (input.IsRequested && SkewOf(answers[best], input) is { } skew)
+            return Wait(skew.Refusal($"the replica at {best}"));
 
         // In the end, a replica that refuses commands for some seconds is better than a stop without a switchover.
         if (!answers[best].CanReplaceMaster && !isOutOfTime)
@@ -95,6 +98,23 @@ public static class SwitchoverPlanner
             return given.Age < NodeOrder.Timeout && (isPromoted || MayBeWilling(replica));
         }
     }
+
+    /// <summary>
+    /// A master that has to switch over only passes a replica over for its clock if another replica can be promoted at
+    /// once. Otherwise it could stop without a switchover, which loses writes.
+    /// </summary>
+    private static List<string> PreferRightClocks(
+        SwitchoverInput input, List<string> replicas, IReadOnlyDictionary<string, NodeReport> answers)
+    {
+        var withRightClock = replicas.FindAll(host => SkewOf(answers[host], input) is null);
+        return withRightClock.Any(host => input.IsRequested || IsReady(host)) ? withRightClock : replicas;
+
+        bool IsReady(string host) =>
+            input.InSync.Contains(host) && answers[host] is { CanReplaceMaster: true, WasJustElected: false };
+    }
+
+    private static ClockSkew? SkewOf(NodeReport replica, SwitchoverInput input) =>
+        ClockSkew.Between(input.ServerTimeUsec, replica.ServerTimeUsec, input.QueryTime);
 
     private static (bool, bool, long) Rank(NodeReport replica) =>
         (!replica.WasJustElected, replica.CanReplaceMaster, replica.Offset);

@@ -1,4 +1,5 @@
 using RedisInfra.Contract.Sentinel;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Sentinel.Planning;
 
@@ -14,11 +15,18 @@ namespace RedisInfra.Agent.Sentinel.Planning;
 public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {
+    /// <summary>The time within which this member and the others have made their reports.</summary>
+    public TimeSpan QueryTime { get; init; }
+
     /// <summary>The other members whose servers answer.</summary>
     public IEnumerable<MemberReport> Others => Set.RunningMembers.Where(member => member.Host != Self.Host);
 
     /// <summary>A new term with this member as the master.</summary>
     public Term NextTerm => Set.NextTerm(Self.Host, Now);
+
+    /// <summary>How a replica's clock differs from this master's; null unless that is harmful.</summary>
+    public ClockSkew? SkewOf(MemberReport replica) =>
+        ClockSkew.Between(Self.ServerTimeUsec, replica.ServerTimeUsec, QueryTime);
 
     /// <summary>
     /// Decides to wait with this reason, and returns <paramref name="then"/> once the agent has waited for so many

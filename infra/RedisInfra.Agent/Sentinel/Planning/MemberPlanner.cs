@@ -112,6 +112,8 @@ public static class MemberPlanner
             return new(MemberStep.Stay, $"{replica} is already the master");
         if (input.Set.Master?.Host != self.Host || !self.HasJoined)
             return Hold("it isn't the master");
+        if (FindSuccessor(input, replica) is { } successor && input.SkewOf(successor) is { } skew)
+            return Hold(skew.Refusal(successor.Host));
         return PlanSwitchover(input, "a switchover was requested", replica);
     }
 
@@ -211,14 +213,15 @@ public static class MemberPlanner
         return RecordTerm(input.NextTerm, "the Sentinels have elected this member");
     }
 
+    private static MemberReport? FindSuccessor(MemberInput input, string? wanted) => input.Others
+        .Where(replica => wanted is null || replica.Host == wanted)
+        .Where(replica => replica is { IsLinkUp: true, IsPromotable: true, IsLeaving: false, HasDiskError: false })
+        .Where(replica => input.Self.InSync!.Contains(replica.Host))
+        .MaxBy(replica => (HasRightClock: input.SkewOf(replica) is null, replica.Offset));
+
     private static MemberDecision PlanSwitchover(MemberInput input, string cause, string? wanted = null)
     {
-        var successor = input.Others
-            .Where(replica => wanted is null || replica.Host == wanted)
-            .Where(replica => replica is { IsLinkUp: true, IsPromotable: true, IsLeaving: false, HasDiskError: false })
-            .Where(replica => input.Self.InSync!.Contains(replica.Host))
-            .MaxBy(replica => replica.Offset);
-        if (successor is null)
+        if (FindSuccessor(input, wanted) is not { } successor)
             return Hold($"{cause}, but {(wanted is null ? "no replica can" : $"{wanted} can't")} be promoted");
 
         // The successor's term would be later than the term of a master that the other side has elected.

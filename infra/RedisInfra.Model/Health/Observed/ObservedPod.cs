@@ -79,6 +79,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The agent's answer to <see cref="AgentCall.CheckHealth"/>; null if there is none.</summary>
     public AgentReply? Agent { get; init; }
 
+    /// <summary>When the agent was asked, and when it answered, both since the observation began.</summary>
+    public (TimeSpan Asked, TimeSpan Answered) AgentTimes { get; init; }
+
     /// <summary>The users and settings that were changed in the running server; empty if it wasn't asked.</summary>
     public IReadOnlyList<ManualChange> ManualChanges { get; init; } = [];
 

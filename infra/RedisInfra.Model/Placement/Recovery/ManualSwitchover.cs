@@ -3,6 +3,7 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 
@@ -43,9 +44,12 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         var best = candidates.Where(replica => replica!.ReadInfo() is not null)
             .Select(replica => ReplicaFacts.From(replica!.Name, replica.Agent!.Health!))
             .Where(replica => replica.IsCurrentCopyOf(master) && replica.Info.Text("slave_priority") != "0")
-            .OrderByDescending(replica => replica.Offset)
+            .OrderByDescending(replica => FindWrongClock(replica) is null)
+            .ThenByDescending(replica => replica.Offset)
             .ThenBy(replica => replica.Pod, StringComparer.Ordinal)
             .FirstOrDefault();
+        if (best is not null && FindWrongClock(best) is { } wrongClock)
+            throw new DiagnosticException(wrongClock.ToDiagnostic());
         if (best is not null)
             return new(shard.Topology, shard.Master, best.Pod);
         if (candidates.Find(replica => replica!.ReadInfo() is null) is { } unanswered)
@@ -60,6 +64,8 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
             cause: "A replica must be ready, hear its master, have its keys, and have a replica-priority above 0.",
             remedy: "Find the reason with `redisinfra status`, and run the command again when the replica has "
                 + "caught up."));
+
+        Finding? FindWrongClock(ReplicaFacts replica) => ClockRules.Compare(pods[shard.Master], pods[replica.Pod]);
     }
 
     /// <summary>The nodes and zones that only have half of a cluster's masters or more after the switchover.</summary>

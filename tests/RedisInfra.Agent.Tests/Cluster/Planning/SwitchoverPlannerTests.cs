@@ -75,6 +75,29 @@ public sealed class SwitchoverPlannerTests
         Assert.Equal(NodeStep.PauseWrites, SwitchoverPlanner.Next(input, answers).Step);
     }
 
+    [Theory]
+    [InlineData(true, false, Second)]
+    [InlineData(false, false, First)]
+    [InlineData(true, true, First)]
+    public void Next_TheBestReplicaHasAWrongClock_PromotesAnotherIfThatIsReady(
+        bool isOtherInSync, bool wasOtherJustElected, string promoted)
+    {
+        var waited = TimeSpan.FromSeconds(2);
+        var input = new SwitchoverInput(s_master.Nodes!.Self!, IsLeaving: true, [First, Second], waited)
+        {
+            ClosedFor = waited,
+            InSync = isOtherInSync ? [First, Second] : [First],
+            ServerTimeUsec = 1_000_000,
+        };
+        var answers = new Dictionary<string, NodeReport>
+        {
+            [First] = s_replica with { Offset = 1, ServerTimeUsec = 32_000_000 },
+            [Second] = s_replica with { WasJustElected = wasOtherJustElected, ServerTimeUsec = 1_000_000 },
+        };
+
+        Assert.Equal(promoted, SwitchoverPlanner.Next(input, answers).Replica);
+    }
+
     [Fact]
     public void Next_OnRequest_WaitsForTheBusLinkOfTheReplica()
     {

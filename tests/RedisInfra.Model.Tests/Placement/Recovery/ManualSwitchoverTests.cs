@@ -37,6 +37,18 @@ public sealed class ManualSwitchoverTests
     }
 
     [Fact]
+    public void Plan_TheBestReplicaHasAWrongClock_PromotesAnother_AndRefusesItByName()
+    {
+        var scene = new Scene();
+        scene.Changes["c-1-0"] = "server_time_usec:1000000";
+        scene.Changes["c-1-2"] = "server_time_usec:32000000\nslave_repl_offset:200";
+        var observation = scene.Observe();
+
+        Assert.Equal("c-1-1", ManualSwitchover.Plan("c", observation, "c-1-0").Replica);
+        Assert.Equal("RI4963", Scene.Refusal(() => ManualSwitchover.Plan("c", observation, "c-1-2")));
+    }
+
+    [Fact]
     public void Plan_AnIdleMasterIsDeclaredToPingRarely_AcceptsItsReplica()
     {
         var scene = new Scene { PingSeconds = 10, Changes = { ["c-1-1"] = "master_last_io_seconds_ago:9" } };
