@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Pulumi.Experimental;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
@@ -14,9 +13,6 @@ namespace RedisInfra.Cli.Deployed;
 /// <summary>Finds the deployments of a namespace without a stack, from their <see cref="DeclarationRecord"/>.</summary>
 internal static class RecordedDeployments
 {
-    /// <summary>A resource needs this input to be valid, but a record doesn't have it.</summary>
-    private static readonly PropertyValue s_anyCluster = PropertyValues.Map(("namespace", new("any")));
-
     /// <exception cref="DiagnosticException">The namespace can't be read, or has no deployment.</exception>
     public static async Task<IReadOnlyList<DeployedComponent>> ReadAsync(
         IKubeClient client, PodLocation location, CancellationToken cancellationToken)
@@ -63,7 +59,7 @@ internal static class RecordedDeployments
     private static DeployedComponent Read(string name, DeclarationRecord record, PodLocation location, bool isProtected)
     {
         var entries = record.Entries.Values.Select(json => Document.Read<RecordedResource>(json).Value).ToList();
-        if (!entries.All(IsReadable))
+        if (entries.Any(entry => entry?.IsReadable() is not true))
             return Unusable("is damaged, or is from a newer version of RedisInfra");
         var resources = entries.Select(entry => ToResource(entry!))
             .OrderBy(resource => resource.Urn, StringComparer.Ordinal).ToList();
@@ -101,9 +97,4 @@ internal static class RecordedDeployments
                 new(name, Type: "", Parent: "", []), [located with { FormatError = error }], isComplete: false);
         }
     }
-
-    private static bool IsReadable(RecordedResource? entry) =>
-        entry is not null
-        && InputValues.Write(entry.Inputs).TryGetMap(out var inputs)
-        && StateFormat.Check(entry.Urn, entry.Type, inputs.SetItem("kubernetes", s_anyCluster)) is null;
 }

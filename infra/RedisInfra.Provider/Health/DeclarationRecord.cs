@@ -102,4 +102,9 @@ internal sealed record DeclarationRecord(IReadOnlyDictionary<string, string> Ent
 
 /// <summary>One resource in a <see cref="DeclarationRecord"/>.</summary>
 /// <param name="CaSecret">All that is recorded of its input <c>kubernetes</c>, which may contain a kubeconfig.</param>
-internal sealed record RecordedResource(string Urn, string Type, JsonObject Inputs, string? CaSecret) : IDocument;
+internal sealed record RecordedResource(string Urn, string Type, JsonObject Inputs, string? CaSecret) : IDocument
+{
+    /// <summary>Whether this version knows everything in the recorded inputs.</summary>
+    public bool IsReadable() =>
+        InputValues.Write(Inputs).TryGetMap(out var inputs) && StateFormat.CanReadPart(Type, inputs);
+}

@@ -30,7 +30,7 @@ internal static class StateFormat
     /// <param name="inputs">Its inputs in the state.</param>
     public static Diagnostic? Check(string name, string type, PropertyBag inputs)
     {
-        if (FindProblem(type, inputs) is not { } problem)
+        if (FindProblem(type, inputs, isWhole: true) is not { } problem)
             return null;
 
         var own = PackageRelease.Version;
@@ -51,7 +51,11 @@ internal static class StateFormat
             throw new DiagnosticException(refusal);
     }
 
-    private static string? FindProblem(string type, PropertyBag inputs)
+    /// <summary>Whether the records among some of the inputs of a resource can be read.</summary>
+    public static bool CanReadPart(string type, PropertyBag inputs) =>
+        FindProblem(type, inputs, isWhole: false) is null;
+
+    private static string? FindProblem(string type, PropertyBag inputs, bool isWhole)
     {
         if (ObjectSchema.Find(type) is not { } schema)
             return $"Its type {type} is unknown.";
@@ -64,7 +68,7 @@ internal static class StateFormat
             var mismatches = schema.FindMismatches(inputs);
             if (inputs.Find("kubernetes") is { } kubernetes && kubernetes.TryGetMap(out var target))
                 mismatches = mismatches.Concat(ObjectSchema.For<KubernetesTargetArgs>().FindMismatches(target));
-            if (mismatches.FirstOrDefault() is { } mismatch)
+            if (isWhole && mismatches.FirstOrDefault() is { } mismatch)
                 return Describe(mismatch);
 
             foreach (var (input, record) in InputRecords.TypesIn(schema, inputs))

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Provider.Health;
@@ -25,6 +26,21 @@ public sealed class DeclarationRecordTests
         Assert.Single(record.Entries.Values, entry => entry.Contains("redisinfra:index:Preflight"));
         Assert.All(record.Entries.Values, entry => Assert.DoesNotContain(Password, entry));
         Assert.All(record.Entries.Values, entry => Assert.DoesNotContain("\"kubernetes\":", entry));
+    }
+
+    [Fact]
+    public async Task Entry_OfAnyResourceOfThisOrAnEarlierVersion_CanBeRead()
+    {
+        List<ResourceState> resources = [.. await SampleState.Declared, .. await SampleState.ReadCommittedAsync()];
+
+        var entries = (
+            from resource in resources
+            let record = DeclarationRecord.From([(resource.Urn, resource.Type, resource.Inputs)], isComplete: true)
+            from json in record.Entries.Values
+            select Document.Read<RecordedResource>(json).Value!).ToList();
+
+        Assert.Equal(5, entries.DistinctBy(entry => entry.Type).Count());
+        Assert.Empty(entries.Where(entry => !entry.IsReadable()).Select(entry => entry.Type).Distinct());
     }
 
     [Fact]
