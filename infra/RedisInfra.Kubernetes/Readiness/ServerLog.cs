@@ -11,7 +11,7 @@ public static partial class ServerLog
 
     /// <summary>
     /// Keeps only the cause and the stack trace of a crash report, because its other parts have the arguments of
-    /// commands and raw memory. Other lines end where they quote more than one word, such as a malformed request.
+    /// commands and raw memory. Other lines end where they begin to quote, such as a malformed request.
     /// </summary>
     /// <param name="container">The container that has written the log. Only a server's log is changed.</param>
     /// <param name="log">The log, or its end, which may begin inside a crash report.</param>
@@ -57,11 +57,15 @@ public static partial class ServerLog
     private static partial Regex CauseOrFrame();
 
     /// <summary>
-    /// An argument of a command, a line of a hex dump, or a quotation. A quoted word is the name of a file or a
-    /// command, and ">>>" shows the directive that the server has refused.
+    /// An argument of a command, a line of a hex dump, or a quotation. Only three quotations are known to be no data:
+    /// a directive that the server has refused, the name of a command, and the name of one of the server's files.
     /// </summary>
     [GeneratedRegex("""
-        ( argv\[\d+\] | ^[0-9a-f]{8}\ \  | (?<!\w|>>>\ )(?<quote>['"])(?![\w./:-]{1,64}\k<quote>) ) .*
+        (
+            argv\[\d+\]
+            | ^[0-9a-f]{8}[ ]{2}
+            | (?<!\w|>>>\ |command\ ) (?!'[\w./-]+\.(rdb|aof|manifest|conf|so)') ['"]
+        ).*
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Data();
 }

@@ -3,7 +3,7 @@ using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
 
-/// <summary>Which failed pulls end a wait early. The answers are those of containerd, CRI-O and registries.</summary>
+/// <summary>Which failed pulls end a wait early. The messages come from containerd, CRI-O and registries.</summary>
 public sealed class ImagePullTests
 {
     private const string Image = "registry.example/redis:8.8.33";
