@@ -61,8 +61,10 @@ internal sealed class ReportCommand(IAnsiConsole console)
         var timeline = await HistoryReader.ReadTimelineAsync(
             deployments, s_eventPeriod, showsRoutine: true, cancellationToken);
         archive.Add("events.json", EventsView.ToJson(timeline));
+        foreach (var gap in timeline.Gaps.Where(gap => gap.Kind == GapKind.Unread))
+            archive.Gaps.Add($"the events of {gap.Source.QualifiedPod}: {gap.Reason}");
         foreach (var deployment in deployments)
-            await ReportReader.ReadAsync(deployment, archive, cancellationToken);
+            await ReportReader.ReadAsync(deployment, records.All, archive, cancellationToken);
 
         archive.Save(path);
         console.WriteLine($"Wrote {path}. It has no Secrets, passwords or values of keys.");

@@ -15,7 +15,9 @@ namespace RedisInfra.Cli.Report;
 /// Reads the objects and logs of a deployment for a bug report. It finds them by their labels, so it also finds what
 /// isn't declared. What can't be read is a part of the report.
 /// </summary>
-internal sealed class ReportReader(DeployedComponent deployment, KubeClient client, ReportArchive archive)
+/// <param name="neighbors">The names of all known deployments in the namespace.</param>
+internal sealed class ReportReader(
+    DeployedComponent deployment, IReadOnlyList<string> neighbors, KubeClient client, ReportArchive archive)
 {
     private const int LogLines = 5000;
 
@@ -32,14 +34,16 @@ internal sealed class ReportReader(DeployedComponent deployment, KubeClient clie
     private static readonly string[] s_passwordRoles = ["auth", "users", "generated", PodLayout.Access];
 
     public static async Task ReadAsync(
-        DeployedComponent deployment, ReportArchive archive, CancellationToken cancellationToken)
+        DeployedComponent deployment, IEnumerable<DeployedComponent> all, ReportArchive archive,
+        CancellationToken cancellationToken)
     {
         if (deployment.Location is not { } location)
             return;
+        var neighbors = all.Where(other => other.Location?.Namespace == location.Namespace).Select(other => other.Name);
         await TryAsync(archive, deployment.QualifiedName, async () =>
         {
             await using var client = await location.ConnectAsync(cancellationToken);
-            await new ReportReader(deployment, client, archive).ReadAsync(cancellationToken);
+            await new ReportReader(deployment, [.. neighbors], client, archive).ReadAsync(cancellationToken);
         }, cancellationToken);
     }
 
@@ -97,18 +101,19 @@ internal sealed class ReportReader(DeployedComponent deployment, KubeClient clie
         }
     }
 
-    /// <summary>Shards with replicas, exporters and Jobs are instances of their own, with longer names.</summary>
     private async Task<List<JsonObject>> ListAsync(string kind, CancellationToken cancellationToken)
     {
         var all = await client.ListAsync(
             Kinds.ApiVersionOf(kind), kind, DeploymentLabels.AnyDeployment, cancellationToken);
-        return
-        [
-            .. from found in all
-               let instance = $"{found.At("metadata", "labels", "app.kubernetes.io/instance")}"
-               where instance == deployment.Name || instance.StartsWith($"{deployment.Name}-", StringComparison.Ordinal)
-               select found,
-        ];
+        return [.. all.Where(found => OwnerOf(found) == deployment.Name)];
+    }
+
+    /// <summary>Shards with replicas, exporters and Jobs are instances of their own, with longer names.</summary>
+    private string? OwnerOf(JsonObject found)
+    {
+        var instance = $"{found.At("metadata", "labels", "app.kubernetes.io/instance")}";
+        return neighbors.Where(name => $"{instance}-".StartsWith($"{name}-", StringComparison.Ordinal))
+            .MaxBy(name => name.Length);
     }
 
     private static bool HasPasswords(JsonObject secret) => s_passwordRoles.Contains(secret.Name().Split('-')[^1]);

@@ -66,7 +66,7 @@ public sealed class OnCallJourney(Journey.State state) : Journey(state)
         (await RunAsync("status")).ExitedWith(ExitCodes.Unknown, "RI5010 standalone", "cluster: ok");
         (await RunAsync("restart", "standalone", "--yes")).Refused("RI5010", "`up` writes it again");
         (await RunAsync("connect", "standalone", "--", "PING")).Succeeded();
-        (await RunAsync("report", "standalone", "--out", "missing.zip")).Succeeded();
+        (await RunAsync("report", "standalone", "--out", "missing.zip")).ExitedWith(ExitCodes.Unknown, "missing.txt");
 
         (await Project.UpAsync()).Succeeded();
         (await RunAsync("status")).Succeeded();
@@ -98,6 +98,7 @@ public sealed class OnCallJourney(Journey.State state) : Journey(state)
         Assert.Matches(@"(?s)crashed by signal: 11.*\[0x[0-9a-f]+\]", crash);
         Assert.Contains("data-cluster-0-0", files["cluster/objects/PersistentVolumeClaim.json"]);
         Assert.DoesNotContain(files.Keys, name => name.Contains("Secret"));
+        Assert.DoesNotContain("standalone-eu", files["standalone/objects/Pod.json"]);
         await Poll.UntilAsync(async () => (await RunAsync("status")).Exit == 0, Poll.Healing, () => "an ok status");
     }
 
@@ -106,6 +107,10 @@ public sealed class OnCallJourney(Journey.State state) : Journey(state)
         await Project.UsePlainPulumiAsync();
         Stack.Declare();
         Project.Set("cluster.replicasPerShard", "1");
+        await Project.CreateClaimAsync("backups");
+        Project.Set("cluster.backups", "{ to: { claim: { name: backups } } }");
+        Project.Set("cluster.tls", "{ plainText: true }");
+        Project.Set("standalone-eu", $"{{ topology: standalone, {SmallDeployment.Small}, {SmallDeployment.Claims} }}");
         (await Project.UpAsync()).Succeeded();
         await Stack.WriteKeysAsync();
         await new LeakSearch(Project).FindsNothingAsync();

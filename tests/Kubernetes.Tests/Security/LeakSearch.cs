@@ -69,7 +69,11 @@ internal sealed class LeakSearch(CliProject project)
     private async Task SearchPodAsync(string pod)
     {
         _marks.Check($"the log of {pod}", await project.KubectlAsync("logs", pod, "--all-containers"));
-        foreach (var container in (await project.GetAsync("Pod", pod))!["status"]!["containerStatuses"]!.AsArray())
+        var found = (await project.GetAsync("Pod", pod))!;
+        // The pod of a finished Job has no processes.
+        if ((string?)found["status"]!["phase"] == "Succeeded")
+            return;
+        foreach (var container in found["status"]!["containerStatuses"]!.AsArray())
         {
             var id = ((string)container!["containerID"]!).Split('/')[^1];
             var processes = Directory.GetDirectories("/proc").Where(process => Read(process, "cgroup").Contains(id));
