@@ -43,8 +43,9 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
             throw new DiagnosticException(CommandLineErrors.UnknownName.At(
                 Name,
                 $"The namespace {@namespace} has no servers or proxies of this deployment.",
+                cause: "The deployment may be stopped.",
                 remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or "
-                    + "`redisinfra connect --namespace`, or deploy it with `up`."));
+                    + "`redisinfra connect --namespace`, or deploy or start it with `up`."));
         }
 
         if (Pod is not null)

@@ -54,11 +54,9 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
     private StatusTable StandaloneTable(string name, Declaration declaration)
     {
         var existing = new PodRoster(declaration, observation.Pods).All.Where(pod => pod.IsDataServer);
-        var pods = declaration.Workloads.SelectMany(workload => workload.PodNames)
-            .Union(existing.Select(pod => pod.Name));
-        var summary = declaration.Workloads.Sum(workload => workload.Replicas) > 1
-            ? "independent servers"
-            : "standalone server";
+        var declared = declaration.Workloads.SelectMany(workload => workload.PodNames).ToList();
+        var pods = declared.Union(existing.Select(pod => pod.Name));
+        var summary = declared.Count > 1 ? "independent servers" : "standalone server";
         return new("standalone", name, summary, [.. pods.Select(StandaloneRow)]);
     }
 

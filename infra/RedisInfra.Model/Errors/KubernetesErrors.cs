@@ -15,7 +15,8 @@ public static class KubernetesErrors
         "RI4003",
         Text: "No context is selected, or the selected context doesn't exist.",
         Cause: "",
-        Remedy: "Set kubernetes:context to a context of the kubeconfig, or run kubectl config use-context.");
+        Remedy: "Name a context of the kubeconfig, in the command's option or in kubernetes:context, or select one "
+            + "with kubectl config use-context.");
 
     public static readonly DiagnosticDescriptor ApiServerUnreachable = new(
         "RI4005",
