@@ -66,8 +66,8 @@ internal static class RecordedDeployments
         if (resources.Find(resource => resource.Type == DeployedComponent.PreflightType) is not { } preflight)
             return Unusable("is missing");
 
-        // A URN has the types of a resource's parents.
-        var type = preflight.Urn.Split("::").ElementAtOrDefault(2)?.Split('$').SkipLast(1).LastOrDefault() ?? "";
+        // The component is the Preflight's parent.
+        var type = preflight.Urn.Split("::")[0].Split('$').SkipLast(1).LastOrDefault() ?? "";
         var component = new StateResource(name, type, Parent: "", []) { IsProtected = isProtected };
         return DeployedComponent.FromRecord(component, resources, record.IsComplete);
 
@@ -82,7 +82,7 @@ internal static class RecordedDeployments
                 ["deployment"] = name,
                 ["caSecret"] = entry.CaSecret,
             };
-            return new(entry.Urn, entry.Type, Parent: name, entry.Inputs);
+            return new(entry.Path, entry.Type, Parent: name, entry.Inputs);
         }
 
         DeployedComponent Unusable(string flaw)

@@ -52,7 +52,9 @@ internal sealed record DeclarationRecord(IReadOnlyDictionary<string, string> Ent
             var recorded = s_inputs.Where(inputs.ContainsKey)
                 .Select(name => KeyValuePair.Create(name, inputs.Read<JsonNode>(name)));
             var caSecret = KubernetesSettings.In(inputs)?.CaSecret;
-            entries[KeyOf(urn)] = Document.Write(new RecordedResource($"{urn}", type, new(recorded), caSecret));
+            // Without the stack and the project, so that renaming these causes no update.
+            var path = $"{urn}".Split("::", count: 3)[^1];
+            entries[KeyOf(path)] = Document.Write(new RecordedResource(path, type, new(recorded), caSecret));
         }
 
         return new(entries, isComplete);
@@ -73,9 +75,9 @@ internal sealed record DeclarationRecord(IReadOnlyDictionary<string, string> Ent
         return new JsonObject { ["data"] = data, ["binaryData"] = binaryData };
     }
 
-    /// <summary>A URN may have characters that a key can't have.</summary>
-    private static string KeyOf(Urn urn) =>
-        $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{urn}")))[..16]}.json.gz";
+    /// <summary>A path may have characters that a key can't have.</summary>
+    private static string KeyOf(string path) =>
+        $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(path)))[..16]}.json.gz";
 
     private static string Compress(string json)
     {
@@ -101,8 +103,9 @@ internal sealed record DeclarationRecord(IReadOnlyDictionary<string, string> Ent
 }
 
 /// <summary>One resource in a <see cref="DeclarationRecord"/>.</summary>
+/// <param name="Path">The end of its URN: "PARENT-TYPE$TYPE::NAME", with the types of all its parents.</param>
 /// <param name="CaSecret">All that is recorded of its input <c>kubernetes</c>, which may contain a kubeconfig.</param>
-internal sealed record RecordedResource(string Urn, string Type, JsonObject Inputs, string? CaSecret) : IDocument
+internal sealed record RecordedResource(string Path, string Type, JsonObject Inputs, string? CaSecret) : IDocument
 {
     /// <summary>Whether this version knows everything in the recorded inputs.</summary>
     public bool IsReadable() =>

@@ -120,8 +120,7 @@ public sealed class RecordedDeploymentsTests
     }
 
     private static RecordedResource Resource(string type, JsonObject inputs) => new(
-        $"urn:pulumi:prod::shop::shop:app:Shop$redisinfra:index:RedisCluster$redisinfra:index:{type}"
-            + $"::orders-{type.ToLowerInvariant()}",
+        $"shop:app:Shop$redisinfra:index:RedisCluster$redisinfra:index:{type}::orders-{type.ToLowerInvariant()}",
         $"redisinfra:index:{type}", inputs, type == "Preflight" ? null : "orders-tls");
 
     private static JsonObject ToJson<T>(T record) => StateDocument.Parse(SpecJson.Write(record).GetRawText());

@@ -44,6 +44,18 @@ public sealed class DeclarationRecordTests
     }
 
     [Fact]
+    public void From_StackWasRenamed_IsTheSame()
+    {
+        Assert.True(RecordOf("prod").IsSameAs(RecordOf("production")));
+
+        static DeclarationRecord RecordOf(string stack)
+        {
+            const string Type = "redisinfra:index:Preflight";
+            return DeclarationRecord.From([(new($"urn:pulumi:{stack}::shop::{Type}::cache"), Type, [])], true);
+        }
+    }
+
+    [Fact]
     public async Task Up_FirstUpdateFails_LeavesAnIncompleteRecord()
     {
         var stack = new FakeStack("standalone");
