@@ -6,6 +6,7 @@ using RedisInfra.Contract.Pods;
 namespace RedisInfra.Agent.Tests.Servers;
 
 /// <summary>Replicas whose clocks differ from their master's, in a Sentinel set and in a Redis Cluster.</summary>
+[Trait("Category", "Default")]
 public sealed class WrongClockSimulationTests
 {
     private const int Count = 20;
