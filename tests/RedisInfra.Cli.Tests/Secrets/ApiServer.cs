@@ -126,6 +126,8 @@ internal sealed class ApiServer : IDisposable
                 return (HttpStatusCode.OK, new JsonObject { ["items"] = new JsonArray() });
             case "POST":
                 return (HttpStatusCode.Created, new JsonObject { ["status"] = new JsonObject { ["allowed"] = true } });
+            case "PATCH" when body!["metadata"] is null:
+                return (HttpStatusCode.OK, Merge(_objects[path], body));
             case "PATCH":
                 return (HttpStatusCode.OK, Apply(path, body!, request.QueryString["dryRun"] is not null));
             case "DELETE":
@@ -149,6 +151,22 @@ internal sealed class ApiServer : IDisposable
         if (!isDryRun)
             _objects[path] = value;
         return value;
+    }
+
+    /// <summary>Applies a merge patch of the entries of a ConfigMap.</summary>
+    private static JsonObject Merge(JsonObject found, JsonObject patch)
+    {
+        lock (found)
+        {
+            foreach (var (field, entries) in patch)
+            {
+                var stored = found[field] ??= new JsonObject();
+                foreach (var (key, value) in entries!.AsObject())
+                    stored[key] = value?.DeepClone();
+            }
+
+            return found.DeepClone().AsObject();
+        }
     }
 
     private static JsonArray KindsOf(string version) => new(
