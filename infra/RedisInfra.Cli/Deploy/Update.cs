@@ -22,6 +22,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>The limit for the previews of one command, if other runs keep changing the stack.</summary>
     private const int MaxPreviews = 3;
 
+    /// <summary>The rows that the question needs below the preview.</summary>
+    private const int QuestionRows = 2;
+
     /// <summary>
     /// Options that aren't passed to the preview that finds the effects, because the preview doesn't support them or
     /// must not get them.
@@ -213,24 +216,24 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         Plan.BeforePreview(run);
         var result = await PreviewAsync(run, refresh, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        if (await AcceptAsync(result, cluster, objects, cancellationToken) is not var (summary, effects))
+        if (await AcceptAsync(result, cluster, objects, cancellationToken) is not var (document, report))
             return ExitCodes.Refused;
-        Plan.AfterPreview(run, summary.Document);
-        _previewed = summary.Document.Messages;
+        Plan.AfterPreview(run, document);
+        _previewed = document.Messages;
 
-        var endsHere = IsPreviewOnly || (isApplied && !summary.HasChanges);
+        var endsHere = IsPreviewOnly || (isApplied && report.Changes.IsEmpty);
         if (!endsHere && !IsInteractive)
         {
-            // Pulumi's log of the update lists the steps and the messages.
-            Show($"{effects}\n");
+            // Pulumi's log of the update has the notes.
+            Show($"{Format(report with { Notes = [] })}\n");
         }
-        else if (!await ShowPreviewAsync(run, refresh, result, summary, effects, cancellationToken))
+        else if (!await ShowPreviewAsync(run, refresh, result, report, cancellationToken))
         {
             return ExitCodes.Failed;
         }
 
         // The Pulumi CLI would check --expect-no-changes in its own preview, but that preview is skipped.
-        if (summary.HasChanges && Has("--expect-no-changes"))
+        if (!report.Changes.IsEmpty && Has("--expect-no-changes"))
             return RejectChanges();
         if (endsHere)
             return ExitCodes.Done;
@@ -254,7 +257,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     }
 
     /// <summary>Reviews a preview. If it has failed or is refused, shows the errors and returns null.</summary>
-    private async Task<(PreviewSummary Summary, string Effects)?> AcceptAsync(
+    private async Task<(PreviewDocument Document, PreviewReport Report)?> AcceptAsync(
         PulumiResult preview, UpdateCluster cluster, ObjectReview objects, CancellationToken cancellationToken)
     {
         if (!preview.Output.StartsWith('{'))
@@ -265,45 +268,46 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             return null;
         }
 
-        var summary = new PreviewSummary(JsonNode.Parse(preview.Output)!);
-        var target = await cluster.DescribeAsync(summary.Document, cancellationToken);
-        var document = summary.Document with { Workloads = objects.Workloads };
+        var document = PreviewDocument.Read(JsonNode.Parse(preview.Output)!) with { Workloads = objects.Workloads };
+        var target = await cluster.DescribeAsync(document, cancellationToken);
         var losses = new RestartLosses(ProviderEnvironment.System(CancellationToken.None), objects.Clusters);
         var known = await losses.AddToAsync(objects.ReportFor(document), document, cancellationToken);
-        if (!preview.Succeeded && !summary.Document.Messages.Any(message => message.IsError))
+        if (!preview.Succeeded && !document.Messages.Any(message => message.IsError))
             known = known with { Refusals = ["error: the preview has failed"] };
         var report = Review.Review(document, known with { Target = target });
-        var text = report.ToText(console.Profile.Width);
         if (!report.IsRefused)
-            return (summary, text);
+            return (document, report);
 
         if (IsJson && !preview.Succeeded)
             Console.Write(preview.Output);
-        Terminal.Report(summary.FormatFailure(text, isBrief: IsInteractive || preview.Succeeded));
+        var isBrief = IsInteractive || preview.Succeeded;
+        Terminal.Report(Format(isBrief ? report.WithoutOwnNotes() : report).TrimEnd());
         ReportErrors(preview);
         return null;
     }
 
-    /// <summary>Shows a preview, and its effects last. Returns false if a second preview for details fails.</summary>
+    /// <summary>Shows a preview. Returns false if a second preview for details fails.</summary>
     private async Task<bool> ShowPreviewAsync(
-        StackRun run, string[] refresh, PulumiResult preview, PreviewSummary summary, string effects,
-        CancellationToken cancellationToken)
+        StackRun run, string[] refresh, PulumiResult preview, PreviewReport report, CancellationToken cancellationToken)
     {
-        if (WantsDetails && summary.HasChanges && !IsJson)
+        if (WantsDetails && !report.Changes.IsEmpty && !IsJson)
         {
             var passed = Without([.. s_notForEffects.Except(s_details)]);
             if (!ReportErrors(await run.ShowAsync([.. PreviewCommand, .. refresh, .. passed], cancellationToken)))
                 return false;
-            Show($"\n{effects}");
+            Show($"\n{Format(report with { Notes = [], Changes = PreviewChanges.None })}");
             return true;
         }
 
         ReportErrors(preview);
         if (IsJson)
             Console.Write(preview.Output);
-        Show(IsJson ? effects : summary.Format(effects));
+        Show(Format(report));
         return true;
     }
+
+    private string Format(PreviewReport report) =>
+        report.ToText(console.Profile.Width, IsInteractive ? console.Profile.Height - QuestionRows : int.MaxValue);
 
     /// <summary>A preview fails like Pulumi's own, and an update is refused.</summary>
     private int RejectChanges()

@@ -94,10 +94,7 @@ internal sealed class UpdateProgress(IEnumerable<PreviewMessage> previewed, Time
             _errors.Add(message);
         if (message.IsError || message.Severity == "debug" || _previewed.Contains((message.Urn, message.Labelled)))
             return "";
-
-        var isAboutResource = PlannedStep.TypeIn(message.Urn) is not ("" or PlannedStep.StackType);
-        var place = isAboutResource ? $"{PlannedStep.NameIn(message.Urn)}: " : "";
-        return $"    {(message with { Text = place + message.Text }).Labelled.Replace("\n", "\n      ")}";
+        return message.Indented;
     }
 
     private void OnStarted(JsonNode step)

@@ -33,6 +33,14 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>The name of that component, or else of the resource.</summary>
     public string Deployment { get; init; } = "";
 
+    public bool IsKubernetesObject => Type.StartsWith("kubernetes:", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Whether RedisInfra has declared the resource. A program can also give its own resources our components as their
+    /// parent.
+    /// </summary>
+    public bool IsOfDeployment => Component != "" && (IsOwn(Type) || HasOwnLabel || IsGeneratedPassword);
+
     /// <summary>The URN of its parent; "" for none.</summary>
     public string Parent => (string?)(Json["newState"] ?? Json["oldState"])?["parent"] ?? "";
 
@@ -75,6 +83,11 @@ internal sealed record PlannedStep(JsonNode Json)
 
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
     public Durability? OldDurability => DurabilityIn(OldInputs);
+
+    private bool HasOwnLabel =>
+        Text(NewInputs ?? OldInputs, "metadata", "labels", "app.kubernetes.io/managed-by") == "redisinfra";
+
+    private bool IsGeneratedPassword => Kind == "RandomPassword" && Name.EndsWith("-random", StringComparison.Ordinal);
 
     /// <summary>Whether the step's new inputs are the manifest of this object.</summary>
     public bool Declares(ObservedObject found) =>

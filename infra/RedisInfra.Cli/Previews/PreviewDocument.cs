@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace RedisInfra.Cli.Previews;
@@ -10,6 +11,9 @@ internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOn
     /// <summary>The workloads that were observed before the preview.</summary>
     public IReadOnlyList<LiveWorkload> Workloads { get; init; } = [];
 
+    /// <summary>The number of resources for each operation, such as "create" or "same".</summary>
+    public OrderedDictionary<string, int> Counts { get; init; } = [];
+
     public static PreviewDocument Read(JsonNode json)
     {
         var steps = Items(json["steps"]).Select(step => new PlannedStep(step)).Where(step => step.Op != "refresh")
@@ -17,7 +21,10 @@ internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOn
         var byUrn = steps.ToLookup(step => step.Urn);
         return new(
             [.. steps.Select(step => step with { Deployment = DeploymentOf(step.Urn), Reasons = ReasonsOf(step.Urn) })],
-            [.. Items(json["diagnostics"]).Select(PreviewMessage.Read)]);
+            [.. Items(json["diagnostics"]).Select(PreviewMessage.Read)])
+        {
+            Counts = json["changeSummary"].Deserialize<OrderedDictionary<string, int>>() ?? [],
+        };
 
         // A shard with replicas is a component in a component.
         string DeploymentOf(string urn)

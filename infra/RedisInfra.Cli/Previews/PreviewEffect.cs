@@ -4,7 +4,11 @@ namespace RedisInfra.Cli.Previews;
 
 /// <summary>An effect that a change has on data or pods.</summary>
 /// <param name="Deployment">The name of the affected component.</param>
+/// <param name="Text">What happens. Lines after the first are details.</param>
 internal sealed record PreviewEffect(EffectKind Kind, string Deployment, string Text)
 {
-    public override string ToString() => $"{Effect.WordOf(Kind)}: {Deployment}: {Text}";
+    /// <summary>Whether a whole deployment or pool is removed.</summary>
+    public bool RemovesServers { get; init; }
+
+    public override string ToString() => $"{Effect.WordOf(Kind)}: {Deployment}: {Text.Replace("\n", "\n      ")}";
 }

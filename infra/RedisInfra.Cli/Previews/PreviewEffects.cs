@@ -38,6 +38,19 @@ internal static class PreviewEffects
         return [.. merged.OrderBy(effect => effect.Kind).ThenBy(effect => effect.Deployment, StringComparer.Ordinal)];
     }
 
+    /// <summary>The effect that a message reports; null for none.</summary>
+    public static PreviewEffect? Of(PreviewMessage message, PreviewDocument preview)
+    {
+        if (Effect.In(message.Text) is not { } effect)
+            return null;
+
+        // A new deployment has no data that could move, unless it imports some.
+        var isNewAndEmpty = preview.StepOf(message.Urn) is { Op: "create", Type: not DataImportCheck };
+        if (effect.Kind == EffectKind.Data && isNewAndEmpty && !message.IsWarning)
+            return null;
+        return new(effect.Kind, preview.DeploymentOf(message), TextOf(effect, message));
+    }
+
     /// <summary>Shards often have effects that only differ in numbers. These are listed once.</summary>
     private static IEnumerable<PreviewEffect> MergeSimilar(IEnumerable<PreviewEffect> effects)
     {
@@ -50,23 +63,18 @@ internal static class PreviewEffects
     }
 
     /// <summary>The effects that the provider reports in its messages.</summary>
-    private static IEnumerable<PreviewEffect> ReportedIn(PreviewDocument preview)
+    private static IEnumerable<PreviewEffect> ReportedIn(PreviewDocument preview) =>
+        preview.Messages.Select(message => Of(message, preview)).OfType<PreviewEffect>();
+
+    /// <summary>The tables of a plan have a row for each shard, so they are left to --diff. No warning is.</summary>
+    private static string TextOf(Effect effect, PreviewMessage message)
     {
-        foreach (var message in preview.Messages)
-        {
-            if (Effect.In(message.Text) is not { } effect)
-                continue;
+        var mayShorten = !message.IsWarning && effect.Kind == EffectKind.Data;
+        var details = message.Details.Where(line => !(mayShorten && IsOfTable(line)));
+        return string.Join('\n', details.Prepend(effect.Text));
 
-            // A new deployment has no data that could move, unless it imports some.
-            var isNewAndEmpty = preview.StepOf(message.Urn) is { Op: "create", Type: not DataImportCheck };
-            if (effect.Kind != EffectKind.Data || !isNewAndEmpty)
-                yield return new PreviewEffect(effect.Kind, preview.DeploymentOf(message), TextOf(effect, message));
-        }
+        static bool IsOfTable(string line) => line.StartsWith(' ') || line.EndsWith(':');
     }
-
-    /// <summary>An unknown effect may only refer to its reasons, which are in the next lines of its message.</summary>
-    private static string TextOf(Effect effect, PreviewMessage message) =>
-        effect.Kind == EffectKind.Unknown ? string.Join(' ', message.Details.Prepend(effect.Text)) : effect.Text;
 
     private static IEnumerable<PreviewEffect> RestartsIn(PreviewDocument preview, ILookup<string, string> orders)
     {

@@ -27,6 +27,17 @@ internal sealed record PreviewMessage(string Urn, string Text)
     /// <summary>The whole message for people, who can tell a warning by its label.</summary>
     public string Labelled => (IsWarning ? "warning: " : "") + string.Join('\n', Lines);
 
+    /// <summary>The whole message as indented lines, with the name of its resource.</summary>
+    public string Indented
+    {
+        get
+        {
+            var isAboutResource = PlannedStep.TypeIn(Urn) is not ("" or PlannedStep.StackType);
+            var place = isAboutResource ? $"{PlannedStep.NameIn(Urn)}: " : "";
+            return $"    {(this with { Text = place + Text }).Labelled.Replace("\n", "\n      ")}";
+        }
+    }
+
     /// <summary>Reads an entry of "diagnostics". Pulumi writes the severity before the text: "warning: ".</summary>
     public static PreviewMessage Read(JsonNode json)
     {

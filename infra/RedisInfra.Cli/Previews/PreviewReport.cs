@@ -1,18 +1,19 @@
 using System.Text.RegularExpressions;
+using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>
-/// What a reviewer needs to know of a preview: refusals, effects, warnings and cost. The terminal and the comment on a
-/// pull request show the same parts in the same order.
+/// What a reviewer needs to know of a preview: refusals, effects, warnings, cost and changes. The terminal and the
+/// comment on a pull request show these parts in the same order.
 /// </summary>
 internal sealed partial record PreviewReport
 {
-    private const int MaxEffectsInText = 15;
     private const string NoEffects = "Effects: no data moves, and no pod restarts.\n";
 
     /// <summary>The reasons why the update can't run, each beginning with "error: ".</summary>
@@ -24,20 +25,43 @@ internal sealed partial record PreviewReport
     /// <summary>The warnings that are no effects, each beginning with "warning: ".</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>The other messages. They may come from any program, so only the terminal shows them.</summary>
+    public IReadOnlyList<PreviewMessage> Notes { get; init; } = [];
+
     public CostReport Costs { get; init; } = new([]);
+
+    public PreviewChanges Changes { get; init; } = PreviewChanges.None;
 
     /// <summary>The lines that name the contexts and the namespaces.</summary>
     public string Target { get; init; } = "";
 
     public bool IsRefused => Refusals.Count > 0;
 
+    /// <summary>Our resources' plans don't matter after a refusal, but other notes do, such as a compiler's.</summary>
+    public PreviewReport WithoutOwnNotes() =>
+        this with { Notes = [.. Notes.Where(note => !PlannedStep.IsOwn(PlannedStep.TypeIn(note.Urn)))] };
+
+    /// <summary>
+    /// The report with its most important part first. If that part would scroll off the screen, the order is reversed,
+    /// so that it is next to the question.
+    /// </summary>
     /// <param name="width">The width of the terminal.</param>
-    public string ToText(int width = int.MaxValue) => Paragraphs(
-        string.Join('\n', Refusals), EffectsOr(EffectList), string.Join('\n', Warnings), Costs.ToText(width), Target);
+    /// <param name="height">The number of rows that the report may fill.</param>
+    public string ToText(int width = int.MaxValue, int height = int.MaxValue)
+    {
+        string[] parts =
+        [
+            string.Join('\n', Refusals), EffectsOr(EffectList), string.Join('\n', Warnings), NoteList(),
+            Costs.ToText(width), Changes.ToText(),
+        ];
+        var text = Paragraphs([.. parts, Target]);
+        var rows = text.Split('\n').Sum(line => WordWrap.Rows(line, width).Count());
+        return rows <= height ? text : Paragraphs([.. parts.Reverse(), Target]);
+    }
 
     public string ToMarkdown() => Paragraphs(
-        Bullets("**This change can't be deployed:**", Refusals), EffectsOr(EffectTable), Bullets("Warnings:", Warnings),
-        Costs.ToMarkdown(), MarkdownText.Escape(Target));
+        PreviewVerdict.Of(this), Bullets(Refusals), EffectsOr(EffectTable), Warnings.Count > 0 ? "Warnings:" : "",
+        Bullets(Warnings), Costs.ToMarkdown(), Changes.ToMarkdown(), MarkdownText.Escape(Target));
 
     private string EffectsOr(Func<string> format)
     {
@@ -46,12 +70,13 @@ internal sealed partial record PreviewReport
         return IsRefused ? "" : NoEffects;
     }
 
-    private string EffectList()
+    private string EffectList() => $"Effects:\n    {string.Join("\n    ", Effects)}";
+
+    private string NoteList()
     {
-        var lines = Effects.Take(MaxEffectsInText).Select(effect => $"{effect}").ToList();
-        if (Effects.Count > lines.Count)
-            lines.Add($"and {Effects.Count - lines.Count} more");
-        return string.Join("\n    ", lines.Prepend("Effects:"));
+        var notes = Notes.Select(note => note.Indented).Distinct();
+        var merged = Excerpt.MergeTexts(notes, count => $" ({count} more like this)");
+        return Notes.Count == 0 ? "" : string.Join('\n', merged.Prepend("Notes:"));
     }
 
     private string EffectTable()
@@ -66,11 +91,8 @@ internal sealed partial record PreviewReport
         }
     }
 
-    private static string Bullets(string heading, IReadOnlyList<string> messages)
-    {
-        var bullets = messages.Select(message => $"- {MarkdownText.Escape(Publishable(message))}").Distinct();
-        return messages.Count == 0 ? "" : $"{heading}\n\n{string.Join('\n', bullets)}";
-    }
+    private static string Bullets(IEnumerable<string> messages) =>
+        string.Join('\n', messages.Select(message => $"- {MarkdownText.Escape(Publishable(message))}").Distinct());
 
     /// <summary>Messages of other programs may quote secrets, and a comment isn't masked as a job's log is.</summary>
     private static string Publishable(string message) =>

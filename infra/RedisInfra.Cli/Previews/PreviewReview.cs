@@ -1,7 +1,9 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Model.Cost;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
@@ -36,7 +38,7 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
 
     private static readonly Option<FileInfo?> s_markdown = new("--markdown")
     {
-        Description = "Also write the refusals, effects, warnings and cost to this file, for a pull request.",
+        Description = "Also write the preview to this file, beginning with a verdict, for a pull request.",
     };
 
     private PreviewReport _latest = new();
@@ -72,14 +74,28 @@ internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
             Refusals = [.. errors, .. known.Refusals, .. refusals.Select(refusal => $"error: {refusal}")],
             Effects = [.. effects[false]],
             Warnings = [.. Excerpt.MergeTexts(warnings.Distinct(), count => $"\n  and {count} more like this")],
-            // A failed preview hasn't reached all deployments, so its total would be wrong.
+            Notes = [.. preview.Messages.Where(message => IsNote(message, preview))],
+            // A failed preview hasn't reached all deployments, so its totals would be wrong.
             Costs = errors.Count > 0 ? new([]) : PreviewCosts.In(preview),
+            Changes = errors.Count > 0 ? PreviewChanges.None : new(preview),
         });
     }
 
     /// <summary>Adds a failure before or after the preview to the report.</summary>
     public void AddFailure(string message) =>
         Save(_latest with { Refusals = [.. _latest.Refusals, .. ErrorText.Split(message)] });
+
+    /// <summary>Whether no other part of the report has the message.</summary>
+    private static bool IsNote(PreviewMessage message, PreviewDocument preview)
+    {
+        if (message.IsError || message.IsWarning || PreviewEffects.Of(message, preview) is not null)
+            return false;
+
+        var isCost = message.Text.StartsWith($"{FootprintChange.Title}: ", StringComparison.Ordinal);
+        // The inputs of a new deployment are never known, and it has no data that they could affect.
+        var isUnknownBecauseNew = Effect.In(message.Text)?.Text == EngineLog.Unknown;
+        return !isCost && !isUnknownBecauseNew;
+    }
 
     /// <summary>A nightly check for drift must also fail for a deployment that isn't healthy.</summary>
     private bool IsUnwanted(PreviewEffect effect) =>

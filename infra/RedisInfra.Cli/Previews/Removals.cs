@@ -29,7 +29,8 @@ internal static class Removals
         var deletionsByDeployment = preview.Steps
             .Where(step => step is { Op: "delete", Component.Length: > 0 })
             .GroupBy(step => step.Deployment);
-        var removals = deletionsByDeployment.Where(RemovesServers).Select(EffectOfRemoval);
+        var removals = deletionsByDeployment.Where(RemovesServers)
+            .Select(deletions => EffectOfRemoval(deletions) with { RemovesServers = true });
         var replacements = preview.Steps.Where(step => step.Replaces).SelectMany(EffectsOfReplacement);
         return removals.Concat(replacements);
     }

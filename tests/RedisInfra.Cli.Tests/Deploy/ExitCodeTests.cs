@@ -27,7 +27,9 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("preview");
 
         Assert.True(exit == 0, text);
-        Assert.Matches("(?s)Changes:.*RedisCluster orders create.* to create.*Effects: .*Cost and capacity", text);
+        Assert.Matches(
+            @"(?s)Effects: .*Cost and capacity.*-dev create\n    \+ RedisCluster orders create: \d+ resources\nResources",
+            text);
         Assert.Equal(before, Files());
 
         string[] Files() => [.. Directory.GetFiles(_folder).Order().Select(File.ReadAllText)];

@@ -24,14 +24,15 @@ public sealed class EngineErrorsTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void FormatFailure_ErrorAfterOtherMessages_ComesFirst(bool isBrief)
+    public void Report_ErrorAfterOtherMessages_ComesFirst(bool isBrief)
     {
         var messages = new JsonArray(
             Message("info", "6 pods restart"), Message("info", "Program.cs(1,1): CS1002", urn: ""),
             Message("warning", "RI4644 a: Changed."), Message("error", "RI4803 a: No."));
 
-        var summary = new PreviewSummary(new JsonObject { ["diagnostics"] = messages });
-        var text = summary.FormatFailure(new PreviewReview([], null).Review(summary.Document, new()).ToText(), isBrief);
+        var preview = PreviewDocument.Read(new JsonObject { ["diagnostics"] = messages });
+        var report = new PreviewReview([], null).Review(preview, new());
+        var text = (isBrief ? report.WithoutOwnNotes() : report).ToText();
 
         Assert.StartsWith("error: RI4803 a: No.\n", text);
         Assert.Contains("warning: RI4644", text);

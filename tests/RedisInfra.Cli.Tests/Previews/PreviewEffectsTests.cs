@@ -248,6 +248,8 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void ToMarkdown_Effects_AreRowsOfATable() => Assert.Equal(
         """
+        **This change loses data.**
+
         | effect | deployment | what happens |
         |---|---|---|
         | **data-loss** | orders | a \| b |

@@ -28,24 +28,34 @@ public sealed class PreviewReviewTests
         Assert.Contains($"\n    {line}", Review("--fail-on", effect).Refusal);
 
     [Theory]
-    [InlineData("+ redisinfra:index:RedisStandalone queue create")]
-    [InlineData("~ redisinfra:index:PodFiles cache-config update [diff: files, name]")]
-    [InlineData("- kubernetes:core/v1:PersistentVolumeClaim jobs-claim delete")]
-    [InlineData("- kubernetes:core/v1:PersistentVolumeClaim archive-claim delete[retain]")]
-    public void Summary_PreviewWithChanges_ListsSteps(string line) =>
-        Assert.Contains($"\n    {line}\n", new PreviewSummary(_document).Format(""));
+    [InlineData(@"\+ RedisStandalone queue create: \d+ resources")]
+    [InlineData(@"~ RedisStandalone cache update: \d+ to update \(StatefulSet\)")]
+    [InlineData(@"- RedisStandalone jobs delete: \d+ resources")]
+    [InlineData(@"~ TwemproxyPool pages update: \d+ to delete \(.*StatefulSet\), .*")]
+    public void Review_PreviewWithChanges_HasALineForEachDeployment(string line) =>
+        Assert.Matches($"\n    {line}\n", Review().Text);
 
     [Fact]
-    public void Summary_WithItsReview_EndsWithTheEffectsAndSaysThemOnce()
+    public void Review_PreviewWithEffects_BeginsWithThemAndSaysThemOnce()
     {
         Drop("::queue");
 
-        var text = new PreviewSummary(_document).Format(Review().Text);
+        var text = Review().Text;
 
-        Assert.Matches(@"\nResources: .*35 to delete, .*22 unchanged\n", text);
-        Assert.Matches(@"\nEffects:\n(    .*\n)+(\nwarning: .*)*\n?\z", text);
+        Assert.StartsWith("Effects:\n    data-loss: ", text);
+        Assert.Matches(@"\nResources: .*35 to delete, .*22 unchanged", text);
         Assert.Single(text.Split('\n'), line => line.Contains("RI4644"));
         Assert.DoesNotContain("[effect:", text);
+    }
+
+    [Fact]
+    public void Review_RemovedDeployment_IsInTheVerdict()
+    {
+        Drop("::queue");
+
+        Assert.StartsWith(
+            "**This change loses data.** Servers are removed without moving their keys. Pods restart.",
+            new PreviewReview([], null).Review(PreviewDocument.Read(_document), new()).ToMarkdown());
     }
 
     [Fact]

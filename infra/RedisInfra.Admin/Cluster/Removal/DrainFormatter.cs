@@ -74,7 +74,7 @@ public static class DrainFormatter
                     .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step));
                 string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
                     : [.. PlanText.Lines(plan.Moves, details: details)];
-                // A preview's list of effects only shows the first line.
+                // A preview's list of effects leaves out the indented lines.
                 return
                     [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];
             default: throw new InvalidOperationException($"bug in RedisInfra: {plan.Removal.GetType().Name}");

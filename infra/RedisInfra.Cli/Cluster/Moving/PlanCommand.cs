@@ -4,6 +4,7 @@ using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using Spectre.Console;
 
@@ -47,6 +48,8 @@ internal static class PlanCommand
                 output.Show(parsed.GetValue(markdown)
                     ? [PlanMarkdown.Format(plan)]
                     : PlanText.Lines(plan, details: MoveSession.AllMoves));
+                if (plan is RebalanceResult.Steps steps && !parsed.GetValue(markdown))
+                    output.Show([$"fingerprint {steps.Plan.Fingerprint}"]);
                 output.Write(PlanDocument.From(plan));
                 return ExitCodes.Done;
             }

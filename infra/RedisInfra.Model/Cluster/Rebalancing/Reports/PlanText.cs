@@ -42,7 +42,6 @@ public static class PlanText
         .. Excerpt.Lines(plan.FunctionCopies.Select(PlanFormatter.Functions)),
         .. KeepRole(plan.KeepRole),
         .. Warnings(plan.Warnings),
-        $"fingerprint {plan.Fingerprint}",
     ];
 
     private static IEnumerable<string> Warnings(ImmutableArray<Diagnostic> warnings) =>

@@ -21,7 +21,6 @@ public sealed class PlanReportTests
         functions are copied from a-0 to d-0 first
         cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
         warning: RI9999 here: <b>`a|b` It is odd. Look at it.
-        fingerprint 0123456789abcdef
         """, string.Join('\n', PlanText.Lines(Plan())));
 
     [Fact]
@@ -135,10 +134,9 @@ public sealed class PlanReportTests
 
         var lines = PlanText.Lines(plan, details: "see the file");
 
-        Assert.Equal(13, lines.Length);
+        Assert.Equal(12, lines.Length);
         Assert.StartsWith("  a-107 -> new-0 ", lines[1], StringComparison.Ordinal);
-        Assert.Equal("  98 other moves  98 slots  4,753 keys  ~46.4 KiB  see the file", lines[^2]);
-        Assert.Equal("fingerprint 0123456789abcdef", lines[^1]);
+        Assert.Equal("  98 other moves  98 slots  4,753 keys  ~46.4 KiB  see the file", lines[^1]);
         Assert.Contains("\"a-0\"", JsonOf(plan), StringComparison.Ordinal);
         Assert.Contains("| a-0 |", PlanMarkdown.Format(plan), StringComparison.Ordinal);
     }
