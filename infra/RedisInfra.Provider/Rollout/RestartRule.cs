@@ -67,9 +67,13 @@ internal static class RestartRule
         if (current is JsonObject currentMap && next is JsonObject nextMap)
         {
             var keys = currentMap.Select(entry => entry.Key).Union(nextMap.Select(entry => entry.Key));
-            // Neither "name" nor the key of a label tells the user what changes, so the outer property is named.
-            return keys.SelectMany(
-                key => Differences(currentMap[key], nextMap[key], key == "name" || name == "labels" ? name : key));
+            var isAgent = $"{currentMap["name"]}" == PodLayout.Agent;
+            return keys.SelectMany(key =>
+            {
+                // Neither "name" nor the key of a label tells the user what changes, so the outer property is named.
+                var names = Differences(currentMap[key], nextMap[key], key == "name" || name == "labels" ? name : key);
+                return isAgent && key == "resources" ? names.Select(resource => $"the agent's {resource}") : names;
+            });
         }
 
         if (current is JsonArray currentList && next is JsonArray nextList && currentList.Count == nextList.Count)

@@ -43,6 +43,19 @@ public sealed class PreviewEffectsTests
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
     }
 
+    [Fact]
+    public void In_OtherCpuOfTheAgent_SaysWhoseItIs()
+    {
+        Add("update", StatefulSet, "orders-0", Requesting("20m"), Requesting("10m"));
+
+        Assert.Equal(["restart: orders: 2 pods restart, because of the agent's cpu"], Lines());
+
+        static string Requesting(string cpu) => $$"""
+            { "spec": { "replicas": 2, "template": { "spec": {
+              "initContainers": [{ "name": "agent", "resources": { "requests": { "cpu": "{{cpu}}" } } }] } } } }
+            """;
+    }
+
     [Theory]
     [InlineData("agent", "a new agent")]
     [InlineData("config", "configuration")]
