@@ -1,189 +1,236 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
-using Pulumi;
-using RedisInfra.Components;
-using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Stacks.Tests;
 
-/// <summary>The tables of docs/reference/stack-file.md, made of the documentation of the arguments.</summary>
+/// <summary>The generated part of docs/reference/stack-file.md: a heading and a paragraph for each key.</summary>
 internal sealed partial class StackFileDocument
 {
-    private static readonly Dictionary<Type, string> s_types = new()
+    /// <summary>What a newcomer needs, in this order. All other keys find their section by themselves.</summary>
+    private static readonly string[] s_common =
+    [
+        "topology", "shards", "replicasPerShard", "replicas", "resources", "storage", "persistence", "maxMemoryPolicy",
+        "cache", "engine", "version", "config", "namespace", "users", "clients", "tls", "backups", "monitoring",
+        "placement", "protect",
+    ];
+
+    private readonly StackKeys _keys;
+    private readonly List<Entry> _common;
+    private readonly List<Entry> _others;
+
+    /// <summary>A group that several keys have is described below the first of them, whose path is this.</summary>
+    private readonly Dictionary<Shape.Group, string> _paths = [];
+
+    private readonly List<Section> _nested = [];
+
+    public StackFileDocument(StackKeys keys)
     {
-        [typeof(string)] = "string",
-        [typeof(Input<string>)] = "string",
-        [typeof(bool)] = "true or false",
-        [typeof(int)] = "whole number",
-        [typeof(TimeSpan)] = "duration",
-        [typeof(InputMap<string>)] = "map of strings",
-        [typeof(InputList<string>)] = "list of strings",
-        [typeof(List<string>)] = "list of strings",
-        [typeof(List<int>)] = "list of whole numbers",
-        [typeof(Dictionary<int, int>)] = "map of whole numbers",
-    };
+        _keys = keys;
+        var entries = DeploymentEntries().ToDictionary(entry => entry.Path);
+        _common = [.. s_common.Select(name => entries[name])];
+        _others = [.. entries.Values.Except(_common).OrderBy(entry => entry.Path, StringComparer.OrdinalIgnoreCase)];
+        FindGroups();
+    }
 
-    private static readonly Dictionary<ChangeKind, string> s_changes = new()
-    {
-        [ChangeKind.Nothing] = "no direct effect",
-        [ChangeKind.Live] = "applies live",
-        [ChangeKind.Restart] = "restarts pods",
-        [ChangeKind.MovesData] = "moves data",
-        [ChangeKind.LosesData] = "checked for data loss",
-        [ChangeKind.Refused] = "restricted as described",
-    };
-
-    private readonly ArgumentDocs _docs =
-        new(File.OpenRead(Path.ChangeExtension(typeof(RedisClusterArgs).Assembly.Location, ".xml")));
-
-    private readonly List<(string Row, string Topology)> _deploymentKeys = [];
-    private readonly List<(Type Type, string Title, PropertyInfo Argument)> _groups = [];
-    private readonly List<string> _choices = [];
-
-    /// <summary>The tables, as Markdown.</summary>
+    /// <summary>The sections, as Markdown.</summary>
     public string Text()
     {
-        foreach (var topology in Topology.All)
-        {
-            foreach (var argument in Keys.ArgumentsOf(topology.Args().GetType()))
-                _deploymentKeys.Add((Row(argument, topology.Word), topology.Word));
-        }
-        // Groups are found while others are written.
-        var groups = new List<string>();
-        for (var i = 0; i < _groups.Count; i++)
-        {
-            var rows = Keys.ArgumentsOf(_groups[i].Type).Select(argument => (Key: Keys.NameOf(argument), argument))
-                .Where(row => !row.Key.StartsWith('/')).Select(row => Row(row.argument, _groups[i].Title));
-            groups.Add(Table($"## {_groups[i].Title}", "key | meaning | value | default | when changed", rows));
-        }
-
-        var keys = _deploymentKeys.GroupBy(key => key.Row, key => key.Topology)
-            .OrderBy(row => row.Key.Split('`')[1], StringComparer.Ordinal)
-            .Select(row => $"{row.Key} {(row.Count() == Topology.All.Count ? "all" : string.Join(", ", row))} |");
-        return string.Join(
-            '\n',
-            [
-                Table("## A deployment", "key | meaning | value | default | when changed | topologies", keys),
-                .. groups,
-                Table("## Choices", "key | value | meaning", _choices),
-            ]);
+        Section[] sections =
+        [
+            new("Common settings", "Most deployments need no more than these:", _common),
+            new("More settings", "Several topologies have these:", [.. _others.Where(e => e.Topologies.Count > 1)]),
+            .. _keys.Deployments.Select(deployment => TopologySection(deployment.Name)),
+            new("Settings of the stack", "These are beside `redis-infra:redis`, and apply to all deployments:",
+                [.. StackKeys.OfStack.Select(key => new Entry(key.Name, [new Form(key, [])]))]),
+            .. _nested,
+        ];
+        return string.Join("\n\n", sections.SelectMany(Write)) + "\n";
     }
 
-    private static string Table(string title, string columns, IEnumerable<string> rows) =>
-        $"{title}\n\n| {columns} |\n|{string.Concat(columns.Where(c => c == '|').Select(_ => "---|"))}---|\n"
-        + string.Concat(rows.Select(row => row + "\n"));
-
-    private string Row(PropertyInfo argument, string owner)
+    private IEnumerable<Entry> DeploymentEntries()
     {
-        var key = Keys.NameOf(argument).TrimStart('/');
-        var type = TypeOf(argument, key, owner);
-        var (range, initial) = ValueOf(argument);
-        if (Keys.IsNeeded(argument))
-            initial = "must be set";
-        if (range.Length > 0)
-            type += $": {range}";
-        return $"| `{key}` | {Documentation(argument, "summary")} | {type} | {initial} | {ChangeOf(argument)} |";
+        var direct =
+            from deployment in _keys.Deployments
+            from key in deployment.Keys
+            select (Key: key, Topology: deployment.Name);
+        var inPools =
+            from deployment in _keys.Deployments
+            from pool in deployment.Keys.Select(key => GroupOf(key.Shape)).OfType<Shape.Group>()
+            from key in pool.Keys.Where(key => key.IsOfServer)
+            select (Key: key, Topology: $"{deployment.Name} (in each pool)");
+        return direct.Concat(inPools)
+            .GroupBy(use => use.Key, (key, uses) => new Form(key, [.. uses.Select(use => use.Topology)]))
+            .GroupBy(form => form.Key.Name, (name, forms) => new Entry(name, [.. forms]));
     }
 
-    /// <summary>Keys that declare nothing have what their list or group declares; groups have that of their keys.
-    /// </summary>
-    private string ChangeOf(PropertyInfo argument)
+    /// <summary>Searches by depth, so that a group gets its shortest path.</summary>
+    private void FindGroups()
     {
-        if (KindsOf(argument) is not { } kinds)
+        // `service` is a better place for its group than `readService`, and `storage` than `logStorage`.
+        var byTopologies = _others.OrderByDescending(entry => entry.Topologies.Count);
+        var pending = new Queue<(Entry Entry, Section? Section)>();
+        foreach (var entry in _common.Concat(byTopologies))
+            pending.Enqueue((entry, null));
+        while (pending.TryDequeue(out var outer))
         {
-            return _groups.Exists(group => group.Type == argument.PropertyType)
-                ? "depends on the nested key"
-                : throw new InvalidOperationException($"{argument.Name} has no [OnChange]");
+            foreach (var form in outer.Entry.Forms)
+            {
+                if (GroupOf(form.Key.Shape) is not { } group || _paths.ContainsKey(group))
+                    continue;
+                var name = NameOfGroup(outer.Entry, form);
+                _paths[group] = name + ItemOf(form.Key.Shape);
+                var section = outer.Section ?? AddSection(name, outer.Entry);
+                var entries = EntriesOf(group, form.Key);
+                section.Entries.InsertRange(section.Entries.IndexOf(outer.Entry) + 1, entries);
+                entries.ForEach(entry => pending.Enqueue((entry, section)));
+            }
         }
 
-        return string.Join(", ", s_changes.Where(word => kinds.HasFlag(word.Key)).Select(word => word.Value));
+        _nested.Sort((first, second) => string.Compare(first.Title, second.Title, StringComparison.OrdinalIgnoreCase));
     }
 
-    private ChangeKind? KindsOf(PropertyInfo argument) => argument.GetCustomAttribute<OnChangeAttribute>()?.Kinds
-        ?? (_groups.Find(group => group.Type == argument.DeclaringType).Argument is { } owner
-            && !argument.PropertyType.IsSubclassOf(typeof(ResourceArgs)) ? KindsOf(owner) : null);
-
-    /// <summary>"10 to 90; 75 unless set, 65 with a file. More." has the range "10 to 90. More" and the default "75, 65
-    /// with a file".</summary>
-    private (string Range, string Default) ValueOf(PropertyInfo argument)
+    /// <summary>The key `proxy` has another group in each topology, so the names of these groups must differ.</summary>
+    private static string NameOfGroup(Entry entry, Form form)
     {
-        var none = Keys.NoneOf(argument) is { Length: 0 } ? "\"\"" : Keys.NoneOf(argument);
-        var text = ArgumentDocs.WithNone(Documentation(argument, "value"), none);
-        var match = UnlessSet().Match(text);
-        if (!match.Success)
-            return (InSentence(text.TrimEnd('.')), "");
-        var range = string.Join(". ", new[] { match.Groups["range"].Value, match.Groups["more"].Value }
-            .Select(part => part.Trim().TrimEnd('.')).Where(part => part.Length > 0));
-        return (InSentence(range), InSentence(match.Groups["default"].Value + match.Groups["but"].Value));
+        var groups = entry.Forms.Select(other => GroupOf(other.Key.Shape)).OfType<Shape.Group>().Distinct();
+        return groups.Count() == 1 ? entry.Path : $"{entry.Path} ({string.Join(", ", form.Topologies)})";
     }
 
-    /// <summary>With a small letter first, but for names such as ClusterIP.</summary>
-    private static string InSentence(string text) =>
-        Sentence().Replace(text, match => match.Value.ToLowerInvariant());
+    /// <summary>A key that doesn't say what a change does inherits that from its outer key.</summary>
+    private List<Entry> EntriesOf(Shape.Group group, StackKey outer) =>
+    [
+        .. group.Keys.Where(key => !key.IsOfServer)
+            .Select(key => new Form(key with { Change = key.Change ?? outer.Change }, []))
+            .GroupBy(form => PathOf(group, form.Key), (path, forms) => new Entry(path, [.. forms])),
+    ];
 
-    private string TypeOf(PropertyInfo argument, string key, string owner)
+    private Section AddSection(string name, Entry owner)
     {
-        var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
-        if (KubernetesReader.Reads(type))
-        {
-            return type.GenericTypeArguments is [var one]
-                ? $"list of Kubernetes' {one.Name[..^"Args".Length]}" : $"Kubernetes' {type.Name[..^"Args".Length]}";
-        }
-
-        if (argument.IsDefined(typeof(AmountAttribute)))
-            return "amount";
-        if (type.IsEnum)
-            return Choice(type, key);
-        if (s_types.TryGetValue(type, out var plain))
-            return plain;
-        if (type.IsAbstract && !type.IsInterface)
-        {
-            return "one of " + string.Join(", ", type.GetNestedTypes().Select(
-                kind => Group(argument, kind, $"{key}.{Keys.InCamelCase(kind.Name)}", owner)));
-        }
-
-        return type.GenericTypeArguments is [var item]
-            ? $"{(key == "pools" ? "map of" : "list of")} {Group(argument, item, key, owner)}"
-            : Group(argument, type, key, owner);
+        var section = new Section($"Keys of {name}", $"These keys are below {Link(owner.Path, owner.Path)}:", []);
+        _nested.Add(section);
+        return section;
     }
 
-    private string Group(PropertyInfo group, Type type, string key, string owner)
+    private Section TopologySection(string topology)
     {
-        var title = _groups.Find(known => known.Type == type).Title;
-        if (title is null)
-        {
-            title = _groups.Exists(known => known.Title == key) ? $"{key} of {owner}" : key;
-            _groups.Add((type, title, group));
-            foreach (var argument in Keys.ArgumentsOf(type).Where(argument => Keys.NameOf(argument).StartsWith('/')))
-                _deploymentKeys.Add((Row(argument, owner), owner));
-        }
+        bool IsOnlyHere(Entry entry) => entry.Topologies.SequenceEqual([topology]);
 
-        var anchor = title.Replace(".", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant();
-        return $"[{key}](#{anchor})";
+        var common = _common.Where(IsOnlyHere).Select(entry => Link(entry.Path, entry.Path)).ToList();
+        var lead = common is []
+            ? "Only this topology has these:"
+            : $"Beside {string.Join(" and ", common)}, only this topology has these:";
+        return new Section($"Settings of {topology}", lead, [.. _others.Where(IsOnlyHere)]);
     }
 
-    private string Choice(Type type, string key)
+    private IEnumerable<string> Write(Section section)
     {
-        var words = Keys.WordsOf(type);
-        foreach (var (word, value) in words)
-        {
-            var row = $"`{word}` | {InCell(_docs.Read((Enum)value))} |";
-            if (!_choices.Exists(choice => choice.EndsWith(row, StringComparison.Ordinal)))
-                _choices.Add($"| `{key}` | {row}");
-        }
-
-        return string.Join(", ", words.Select(choice => $"`{choice.Word}`"));
+        if (section.Entries is [])
+            return [];
+        var index = string.Join(", ", section.Entries.Select(entry => Link(entry.Path, entry.Path)));
+        return [$"## {section.Title}", $"{section.Lead} {index}.", .. section.Entries.SelectMany(Write)];
     }
 
-    private string Documentation(PropertyInfo argument, string part) => InCell(_docs.Read(argument, part));
+    private IEnumerable<string> Write(Entry entry)
+    {
+        yield return $"### `{entry.Path}`";
+        foreach (var form in entry.Forms)
+        {
+            yield return Facts(form);
+            yield return $"{WithLinks(form.Key.Meaning)} {NestedKeys(form.Key.Shape)}".TrimEnd();
+            if (ItemsOf(form.Key.Shape) is Shape.Choice choice)
+                yield return WithLinks(string.Join('\n', choice.Words.Select(c => $"- `{c.Word}`: {c.Meaning}")));
+        }
+    }
 
-    private static string InCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
+    /// <summary>A quoted list, which docs/site.css turns into a box.</summary>
+    private string Facts(Form form)
+    {
+        var isArgument = form.Key != _keys.TopologyKey && !StackKeys.OfStack.Contains(form.Key);
+        if (isArgument && form.Key is { Change: null, Shape: not Shape.Group })
+            throw new InvalidOperationException($"{form.Key.Name} has no [OnChange].");
 
-    // A dot ends the default only before a space: docker.io/redis has some too.
-    [GeneratedRegex(
-        @"^(?:(?<range>.*?)[;.] )?(?<default>(?:[^;.]|\.\S)*?) unless set(?<but>(?:[^;.]|\.\S)*)[.;]?(?<more>.*)$")]
-    private static partial Regex UnlessSet();
+        var isEverywhere = _keys.Deployments.All(deployment => form.Topologies.Contains(deployment.Name));
+        (string Label, string? Value)[] facts =
+        [
+            ("Topologies", isEverywhere ? "all" : string.Join(", ", form.Topologies)),
+            ("Type", NameOf(form.Key.Shape) + (form.Key.None is { } none ? $", or `{none}`" : "")),
+            ("Default", form.Key.Default),
+            ("When changed", form.Key.Change),
+        ];
+        var known = facts.Where(fact => !string.IsNullOrEmpty(fact.Value));
+        return string.Join('\n', known.Select(fact => $"> - **{fact.Label}:** {fact.Value}"));
+    }
 
-    [GeneratedRegex(@"^[A-Z][a-z]*(?=[ ,:]|-[a-z]|$)")]
-    private static partial Regex Sentence();
+    private string NestedKeys(Shape shape)
+    {
+        if (GroupOf(shape) is not { } group)
+            return "";
+        var keys = group.Keys.DistinctBy(key => key.Name)
+            .Select(key => _paths.ContainsKey(group) ? Link(key.Name, PathOf(group, key)) : $"`{key.Name}`");
+        return $"{(group.IsOneOf ? "Set one of" : "Keys:")} {string.Join(", ", keys)}.";
+    }
+
+    private string PathOf(Shape.Group group, StackKey key)
+    {
+        if (key.IsOfServer)
+            return key.Name;
+        // "proxy (sentinel)" has the key "proxy.image (sentinel)".
+        return _paths[group].Split(' ', 2) is [var path, var topologies]
+            ? $"{path}.{key.Name} {topologies}"
+            : $"{_paths[group]}.{key.Name}";
+    }
+
+    private static string NameOf(Shape shape) => shape switch
+    {
+        Shape.Scalar scalar => scalar.Name,
+        Shape.Choice => "choice",
+        Shape.Manifest manifest => $"Kubernetes' {manifest.Kind}",
+        Shape.ListOf list => $"list of {NameOf(list.Item)}s",
+        Shape.MapOf map => $"map of {NameOf(map.Item)}s",
+        _ => "group",
+    };
+
+    /// <summary>What stands for any item of a list or map in a path.</summary>
+    private static string ItemOf(Shape shape) => shape switch
+    {
+        Shape.ListOf => "[]",
+        Shape.MapOf => ".NAME",
+        _ => "",
+    };
+
+    private static Shape ItemsOf(Shape shape) => shape switch
+    {
+        Shape.ListOf list => list.Item,
+        Shape.MapOf map => map.Item,
+        _ => shape,
+    };
+
+    private static Shape.Group? GroupOf(Shape shape) => ItemsOf(shape) as Shape.Group;
+
+    private static string Link(string text, string heading) =>
+        $"[`{text}`](#{NotInAnchor().Replace(heading.ToLowerInvariant(), "").Replace(' ', '-')})";
+
+    /// <summary>Documentation comments name a page by its path, which becomes a link with the page's title.</summary>
+    private static string WithLinks(string text) => PagePath().Replace(text, path =>
+    {
+        var page = path.Groups["page"].Value;
+        var title = File.ReadLines(Stack.TextFile($"../../../docs/{page}")).First().TrimStart('#', ' ');
+        return $"[{title}](../{page}{path.Groups["anchor"]})";
+    });
+
+    [GeneratedRegex(@"[^\w -]")]
+    private static partial Regex NotInAnchor();
+
+    [GeneratedRegex(@"\bdocs/(?<page>[\w/-]+\.md)(?<anchor>#[\w-]+)?")]
+    private static partial Regex PagePath();
+
+    /// <summary>A key as some topologies have it. A nested key names none, because its outer key does.</summary>
+    private sealed record Form(StackKey Key, IReadOnlyList<string> Topologies);
+
+    /// <summary>A heading, with one form for each way in which the key differs.</summary>
+    private sealed record Entry(string Path, IReadOnlyList<Form> Forms)
+    {
+        public IReadOnlyList<string> Topologies => [.. Forms.SelectMany(form => form.Topologies).Distinct()];
+    }
+
+    private sealed record Section(string Title, string Lead, List<Entry> Entries);
 }

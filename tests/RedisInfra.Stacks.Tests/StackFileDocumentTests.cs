@@ -15,6 +15,15 @@ public sealed class StackFileDocumentTests
 
         var written = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)];
 
-        Stack.CheckFile(file, $"{written}\n{new StackFileDocument().Text()}");
+        Stack.CheckFile(file, $"{written}\n{new StackFileDocument(new StackKeys()).Text()}");
+    }
+
+    /// <summary>A link would lead to the first of two such headings.</summary>
+    [Fact]
+    public void Headings_Always_DifferInTheirAnchors()
+    {
+        var headings = new StackFileDocument(new StackKeys()).Text().Split('\n').Where(line => line.StartsWith('#'));
+
+        Assert.Distinct(headings.Select(heading => string.Concat(heading.Where(char.IsLetterOrDigit)).ToLower()));
     }
 }

@@ -24,14 +24,6 @@ internal sealed class PackageSchema
 
     private static readonly Type[] s_lists = [typeof(InputList<>), typeof(List<>), typeof(ImmutableArray<>)];
 
-    /// <summary>The descriptions of the groups that only exist as keys, and so have no documentation in C#.</summary>
-    private static readonly Dictionary<string, string> s_keyGroups = new()
-    {
-        ["issuer"] = "The cert-manager issuer that signs the certificate of the servers.",
-        ["keep"] = "How many of the newest, daily, weekly and monthly backups are kept.",
-        ["serverServices"] = "The Services that each lead to one ZooKeeper server.",
-    };
-
     private readonly ArgumentDocs _docs =
         new(typeof(PackageSchema).Assembly.GetManifestResourceStream("RedisInfra.Components.xml")!);
 
@@ -141,8 +133,8 @@ internal sealed class PackageSchema
         if (group.Properties[key] is null)
         {
             var name = NameOf(owner) + Capitalized(key);
-            group.Properties[key] = Declare(name, new Group().AsType(s_keyGroups[key]), isPlain: true);
-            group.Properties[key]!["description"] = s_keyGroups[key];
+            group.Properties[key] = Declare(name, new Group().AsType(ArgumentDocs.OfKeyGroup(key)), isPlain: true);
+            group.Properties[key]!["description"] = ArgumentDocs.OfKeyGroup(key);
         }
 
         return _types[((string)group.Properties[key]!["$ref"]!)["#/types/".Length..]]!["properties"]!;

@@ -6,12 +6,20 @@ using RedisInfra.Components;
 namespace RedisInfra.Stacks.Reading;
 
 /// <summary>
-/// The documentation of the components as Markdown, with the names of a stack file. The reference of stack files and
-/// the provider's schema are made of it.
+/// The documentation of the components as Markdown, with the names of a stack file. The reference and the schema of
+/// stack files, and the provider's schema, are made of it.
 /// </summary>
 /// <param name="xml">The file of documentation comments that the compiler writes.</param>
 internal sealed partial class ArgumentDocs(Stream xml)
 {
+    /// <summary>The descriptions of the groups that only exist as keys, and so have no documentation in C#.</summary>
+    private static readonly Dictionary<string, string> s_keyGroups = new()
+    {
+        ["issuer"] = "The cert-manager issuer that signs the certificate of the servers.",
+        ["keep"] = "How many of the newest, daily, weekly and monthly backups are kept.",
+        ["serverServices"] = "The Services that each lead to one ZooKeeper server.",
+    };
+
     private readonly Dictionary<string, XElement> _members =
         XDocument.Load(xml).Descendants("member").ToDictionary(member => member.Attribute("name")!.Value);
 
@@ -20,6 +28,8 @@ internal sealed partial class ArgumentDocs(Stream xml)
 
     /// <summary>The text without a clause such as "; 8Gi unless set", for a key that has no default.</summary>
     public static string WithoutDefault(string text) => DefaultClause().Replace(text, "");
+
+    public static string OfKeyGroup(string key) => s_keyGroups[key];
 
     public string Read(Type type) => Text(_members[$"T:{NameOf(type)}"].Element("summary")!);
 
