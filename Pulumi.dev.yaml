@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=docs/stack-file.schema.json
+
 config:
   redis-infra:redis:
     orders:

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=docs/stack-file.schema.json
+
 # This stack passes docs/how-to/production-checklist.md.
 config:
   kubernetes:context: prod

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=docs/stack-file.schema.json
+
 config:
   # Every stack names its cluster, so none can be deployed to another one's.
   kubernetes:context: staging

@@ -18,7 +18,9 @@ def on_config(config):
 
 
 def on_page_markdown(markdown, page, config, files):
-    """Points the links that leave docs, such as those to examples, to the released version of the repository."""
+    """Fills in the site's URL, and points the links that leave docs to the released version of the repository."""
+    if config.site_url:
+        markdown = markdown.replace("https://OWNER.github.io/NAME/", config.site_url)
     folder = posixpath.dirname(f"docs/{page.file.src_uri}")
     sources = f"{config.repo_url or ''}/blob/{os.environ.get('GITHUB_REF_NAME', 'main')}"
 

@@ -202,7 +202,7 @@ jobs:
           subject-path: |
             packages/*
             programs/*
-            sbom.cdx.json
+            *.json
       # The release is a draft until it has all files. It may already exist, if the tag was made on GitHub's website.
       - name: Publish the GitHub release
         id: release
@@ -210,7 +210,7 @@ jobs:
           gh release view "$TAG" > /dev/null || gh release create "$TAG" --draft --verify-tag --generate-notes
           published=$(gh release view "$TAG" --json isDraft,assets \
             --jq 'select(.isDraft | not) | .assets[] | select(.state == "uploaded") | .name')
-          for file in packages/* programs/* sbom.cdx.json; do
+          for file in packages/* programs/* ./*.json; do
             grep -qxF "${file##*/}" <<< "$published" || gh release upload "$TAG" "$file" --clobber
           done
           [[ $TAG == *-* ]] && prerelease=true || prerelease=false

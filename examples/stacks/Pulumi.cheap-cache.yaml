@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # The cheapest cache: one server without persistence, replicas or backups. It never forks, so 75 % of its memory can
 # hold data. It is empty after each restart. See docs/explanation/memory.md.
 #

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # A Redis Cluster whose pods may all get new addresses at once. They find one another by their names, with no
 # permissions at the API server, no image of its own, no order and no first pod.
 #

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # A Redis Cluster of three shards with a replica each, on PVCs, created by one command. To change to four shards, and
 # back to three, change the one number below: slots move to a new shard when its pods are ready, and away from a shard
 # before its pods are removed.

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # A Redis Cluster of 3 masters and 3 replicas on static NFS volumes, one for each pod, that nothing else can bind. See
 # docs/reference/storage.md#nfs.
 #

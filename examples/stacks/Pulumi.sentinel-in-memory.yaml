@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # A master, replicas and Sentinels without persistence, with internal load balancers for writes, reads and Sentinels.
 # The original had 2 Sentinels and a quorum of 2, and annotations for another controller, which published it. The data
 # is a cache: it is lost when all pods are gone at once. See docs/reference/topologies.md#sentinel.

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # One Redis on a static NFS volume, behind a node port that sends a client's address to the same pod for three hours.
 # After a crash it restarts with its data; previews say what a crash may lose. See docs/reference/topologies.md.
 #

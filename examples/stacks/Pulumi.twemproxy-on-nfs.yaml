@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use. A production unit
 # has 108 shards: change the one number. See docs/reference/topologies.md#twemproxy.
 #

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/stack-file.schema.json
+
 # Three ZooKeeper servers on static NFS volumes, a Service for clients and one with a node port for each server. Clients
 # keep their sessions when the leader fails, and the ensemble grows and shrinks one server at a time. See
 # docs/reference/topologies.md#zookeeper.

@@ -56,6 +56,7 @@ public sealed class DocumentedCodeTests
             try
             {
                 await Stack.ReadAsync(Stack.DeploymentsOf(block.Code), """{ "twemproxy": "twemproxy:0.5.0" }""");
+                Assert.Empty(Editor.FindErrors(Stack.JsonOf(block.Code)));
             }
             catch (DiagnosticException refused)
             {

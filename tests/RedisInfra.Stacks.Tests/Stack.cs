@@ -10,8 +10,14 @@ namespace RedisInfra.Stacks.Tests;
 /// <summary>Reads stack files for tests.</summary>
 internal static class Stack
 {
-    public static Task<ImmutableArray<StackDeployment>> ReadAsync(string? redis, string? images = null) =>
-        StackFile.ReadAsync("dev", new RawConfig(Json(redis), Json(images)));
+    /// <summary>Also checks that an editor would show no error in a file that the reader accepts.</summary>
+    public static async Task<ImmutableArray<StackDeployment>> ReadAsync(string? redis, string? images = null)
+    {
+        var deployments = await StackFile.ReadAsync("dev", new RawConfig(Json(redis), Json(images)));
+        Assert.Empty(Editor.FindErrors(
+            $$"""{ "config": { "redis-infra:redis": {{redis}}, "redis-infra:images": {{images ?? "{}"}} } }"""));
+        return deployments;
+    }
 
     /// <summary>The arguments of the only deployment.</summary>
     public static async Task<T> ArgsAsync<T>(string redis, string? images = null) where T : ResourceArgs =>
@@ -28,12 +34,13 @@ internal static class Stack
     /// <summary>The deployments as JSON. The YAML is a whole stack file, or only its deployments.</summary>
     public static string DeploymentsOf(string yaml)
     {
-        var reader = new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build();
-        var value = reader.Deserialize<object>(yaml);
+        var value = Parse(yaml);
         foreach (var key in new[] { "config", "redis-infra:redis" })
             value = ((Dictionary<object, object>)value).GetValueOrDefault(key, value);
         return JsonSerializer.Serialize(Plain(value));
     }
+
+    public static string JsonOf(string yaml) => JsonSerializer.Serialize(Plain(Parse(yaml)));
 
     /// <summary>Everything that is wrong with <c>Texts/NAME.json</c> is <c>Texts/NAME.txt</c>.</summary>
     public static async Task CheckRefusalAsync(string name) =>
@@ -56,6 +63,9 @@ internal static class Stack
 
     private static JsonElement? Json(string? text) =>
         text is null ? null : JsonSerializer.Deserialize<JsonElement>(text);
+
+    private static object Parse(string yaml) =>
+        new DeserializerBuilder().WithAttemptingUnquotedStringTypeDeserialization().Build().Deserialize<object>(yaml);
 
     private static object? Plain(object? value) => value switch
     {
