@@ -7,7 +7,7 @@ docs_dir: ../../docs
 site_dir: bin
 exclude_docs: "*.dot"
 not_in_nav: adr/0*
-hooks: [hooks.py]
+hooks: [hooks.py, api.py]
 strict: true
 validation:
   anchors: warn
