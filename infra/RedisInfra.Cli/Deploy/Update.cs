@@ -268,7 +268,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             return null;
         }
 
-        var document = PreviewDocument.Read(JsonNode.Parse(preview.Output)!) with { Workloads = objects.Workloads };
+        var document = PreviewDocument.Read(JsonNode.Parse(preview.Output)!) with
+        {
+            Workloads = objects.Workloads,
+            IsUnfolded = Has("--diff"),
+        };
         var target = await cluster.DescribeAsync(document, cancellationToken);
         var losses = new RestartLosses(ProviderEnvironment.System(CancellationToken.None), objects.Clusters);
         var known = await losses.AddToAsync(objects.ReportFor(document), document, cancellationToken);
@@ -295,7 +299,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             var passed = Without([.. s_notForEffects.Except(s_details)]);
             if (!ReportErrors(await run.ShowAsync([.. PreviewCommand, .. refresh, .. passed], cancellationToken)))
                 return false;
-            Show($"\n{Format(report with { Notes = [], Changes = PreviewChanges.None })}");
+            Show($"\n{Format(report)}");
             return true;
         }
 

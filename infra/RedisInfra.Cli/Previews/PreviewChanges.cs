@@ -24,6 +24,9 @@ internal sealed class PreviewChanges(PreviewDocument preview)
     {
         get
         {
+            if (preview.IsUnfolded)
+                return Changing(preview.Steps).Select(LineOfResource);
+
             var deployments = preview.Steps.Where(step => step.IsOfDeployment)
                 .GroupBy(step => $"{step.Component.Split(':')[^1]} {step.Deployment}")
                 .Where(steps => Changing(steps).Any());
@@ -41,9 +44,11 @@ internal sealed class PreviewChanges(PreviewDocument preview)
         }
     }
 
-    public string ToText() => IsEmpty
-        ? Totals
-        : $"Changes:\n{string.Concat(Lines.Select(line => $"    {line}\n"))}{Totals} (--diff shows the details)";
+    public string ToText()
+    {
+        var hint = preview.IsUnfolded ? "" : " (--diff shows the details)";
+        return IsEmpty ? Totals : $"Changes:\n    {string.Join("\n    ", Lines)}\n{Totals}{hint}";
+    }
 
     /// <summary>The lines as code, because Markdown would read their signs as the bullets of a list.</summary>
     public string ToMarkdown()

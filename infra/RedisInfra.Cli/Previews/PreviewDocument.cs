@@ -14,6 +14,9 @@ internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOn
     /// <summary>The number of resources for each operation, such as "create" or "same".</summary>
     public OrderedDictionary<string, int> Counts { get; init; } = [];
 
+    /// <summary>Whether <c>--diff</c> asks for every resource, and for the tables of each plan.</summary>
+    public bool IsUnfolded { get; init; }
+
     public static PreviewDocument Read(JsonNode json)
     {
         var steps = Items(json["steps"]).Select(step => new PlannedStep(step)).Where(step => step.Op != "refresh")

@@ -48,7 +48,13 @@ internal static class PreviewEffects
         var isNewAndEmpty = preview.StepOf(message.Urn) is { Op: "create", Type: not DataImportCheck };
         if (effect.Kind == EffectKind.Data && isNewAndEmpty && !message.IsWarning)
             return null;
-        return new(effect.Kind, preview.DeploymentOf(message), TextOf(effect, message));
+
+        // The tables of a plan have a row for each shard, so they are left to --diff. No line of a warning is.
+        var isFolded = effect.Kind == EffectKind.Data && !message.IsWarning && !preview.IsUnfolded;
+        var details = isFolded ? message.Details.Where(line => !IsOfTable(line)) : message.Details;
+        return new(effect.Kind, preview.DeploymentOf(message), string.Join('\n', details.Prepend(effect.Text)));
+
+        static bool IsOfTable(string line) => line.StartsWith(' ') || line.EndsWith(':');
     }
 
     /// <summary>Shards often have effects that only differ in numbers. These are listed once.</summary>
@@ -65,16 +71,6 @@ internal static class PreviewEffects
     /// <summary>The effects that the provider reports in its messages.</summary>
     private static IEnumerable<PreviewEffect> ReportedIn(PreviewDocument preview) =>
         preview.Messages.Select(message => Of(message, preview)).OfType<PreviewEffect>();
-
-    /// <summary>The tables of a plan have a row for each shard, so they are left to --diff. No warning is.</summary>
-    private static string TextOf(Effect effect, PreviewMessage message)
-    {
-        var mayShorten = !message.IsWarning && effect.Kind == EffectKind.Data;
-        var details = message.Details.Where(line => !(mayShorten && IsOfTable(line)));
-        return string.Join('\n', details.Prepend(effect.Text));
-
-        static bool IsOfTable(string line) => line.StartsWith(' ') || line.EndsWith(':');
-    }
 
     private static IEnumerable<PreviewEffect> RestartsIn(PreviewDocument preview, ILookup<string, string> orders)
     {

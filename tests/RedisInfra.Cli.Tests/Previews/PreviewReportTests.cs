@@ -13,6 +13,7 @@ public sealed class PreviewReportTests
 
     private readonly JsonArray _steps = [];
     private readonly JsonArray _messages = [];
+    private bool _hasDiffOption;
 
     private PreviewReport Report
     {
@@ -26,7 +27,8 @@ public sealed class PreviewReportTests
                 ["diagnostics"] = _messages.DeepClone(),
                 ["changeSummary"] = new JsonObject(counts),
             };
-            return new PreviewReview([], null).Review(PreviewDocument.Read(json), new() { Target = "Kubernetes: lab" });
+            var preview = PreviewDocument.Read(json) with { IsUnfolded = _hasDiffOption };
+            return new PreviewReview([], null).Review(preview, new() { Target = "Kubernetes: lab" });
         }
     }
 
@@ -104,6 +106,17 @@ public sealed class PreviewReportTests
 
         Assert.Contains("cache: 9 keys move\n      warning: A key is large.\n\n", Report.ToText());
         Assert.Contains("9 keys move<br>warning: A key is large. |", Report.ToMarkdown());
+    }
+
+    [Fact]
+    public void ToText_WithDiffOption_HasTheTablesAndEveryResource()
+    {
+        _hasDiffOption = true;
+        Add("same", Pool, "cache");
+        Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.Data, "9 keys move\n  a -> b")}");
+
+        Assert.Contains("9 keys move\n        a -> b\n", Report.ToText());
+        Assert.Contains($"Changes:\n    ~ {Topology} cache-topology update\nResources: ", Report.ToText());
     }
 
     [Fact]
