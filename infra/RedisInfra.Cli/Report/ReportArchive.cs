@@ -3,7 +3,6 @@ using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Cli.Report;
 
@@ -32,12 +31,13 @@ internal sealed class ReportArchive
         if (!Gaps.IsEmpty)
             Add("missing.txt", string.Join('\n', Gaps.Order(StringComparer.Ordinal)) + "\n");
         var passwords = _passwords.Distinct().OrderByDescending(password => password.Length)
-            .Select(SecretText.Pattern).ToList();
+            .Select(password => new HiddenPassword(password)).ToList();
         using var zip = ZipFile.Open(path, ZipArchiveMode.Create);
         foreach (var (name, text) in _files.OrderBy(file => file.Key, StringComparer.Ordinal))
         {
             using var writer = new StreamWriter(zip.CreateEntry(name).Open());
-            writer.Write(passwords.Aggregate(text, (rest, password) => password.Replace(rest, SecretText.Mark)));
+            var isJson = name.EndsWith(".json", StringComparison.Ordinal);
+            writer.Write(passwords.Aggregate(text, (rest, password) => password.RemoveFrom(rest, isJson)));
         }
     }
 

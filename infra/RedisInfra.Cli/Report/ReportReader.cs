@@ -118,12 +118,16 @@ internal sealed class ReportReader(
 
     private static bool HasPasswords(JsonObject secret) => s_passwordRoles.Contains(secret.Name().Split('-')[^1]);
 
-    /// <summary>A password is a line of its own, without spaces. Shorter lines are names and settings.</summary>
+    /// <summary>
+    /// A password is a line of its own, without spaces. Only the passwords of applications can be short, so the short
+    /// lines of all other entries are names and settings.
+    /// </summary>
     private static IEnumerable<string> PasswordsIn(JsonObject secret) =>
         from entry in secret.SecretTexts()
         where !entry.Value.StartsWith("-----BEGIN", StringComparison.Ordinal)
-        from line in entry.Value.Split('\n')
-        where line.Length >= PasswordText.MinLength && !line.Contains(' ')
+        let isOfApplication = entry.Key == "password" || secret.Name().EndsWith("-users", StringComparison.Ordinal)
+        from line in entry.Value.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        where (isOfApplication || line.Length >= PasswordText.MinLength) && !line.Contains(' ')
         select line;
 
     private static async Task TryAsync(

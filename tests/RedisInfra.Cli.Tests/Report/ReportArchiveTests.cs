@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Report;
 using RedisInfra.Cli.Tests.Deployed;
 
@@ -44,6 +45,33 @@ public sealed class ReportArchiveTests : IDisposable
         _archive.Hide("pass\"word");
 
         Assert.Equal("a [secret], \"[secret]\" and [secret]", Save()["log"]);
+    }
+
+    [Theory]
+    [InlineData("redis", "AUTH redis. See redis.conf on redis-0", "AUTH [secret]. See redis.conf on redis-0")]
+    [InlineData("pass", "password='pass', //app:pass@host", "password='[secret]', //app:[secret]@host")]
+    [InlineData("pass", @"\u0022pass\u0022 %3Apass \npass", @"\u0022[secret]\u0022 %3A[secret] \n[secret]")]
+    [InlineData("k3x9-Qz7", "-ak3x9-Qz7", "-a[secret]")]
+    public void Save_ShortPassword_IsHiddenWithoutDamagingOtherWords(string password, string line, string expected)
+    {
+        _archive.Add("log", line);
+        _archive.Hide(password);
+
+        Assert.Equal(expected, Save()["log"]);
+    }
+
+    [Fact]
+    public void Save_PasswordIsAlsoANameOrANumber_IsOnlyHiddenInTheSentencesOfObjects()
+    {
+        _archive.Add("pods.json", [StateDocument.Parse("""
+            { "name": "redis", "port": 6379, "message": "tried redis and 6379" }
+            """)]);
+        _archive.Hide("redis");
+        _archive.Hide("6379");
+
+        Assert.Equal(
+            """[{"name":"redis","port":6379,"message":"tried [secret] and [secret]"}]""",
+            JsonNode.Parse(Save()["pods.json"])!.ToJsonString());
     }
 
     [Fact]

@@ -17,7 +17,10 @@ internal sealed class ApiServer : IDisposable
     private static readonly Dictionary<string, string[]> s_kinds = new()
     {
         ["api/v1"] =
-            ["Namespace", "Node", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim"],
+        [
+            "Namespace", "Node", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim",
+            "Event",
+        ],
         ["apis/storage.k8s.io/v1"] = ["StorageClass"],
         ["apis/networking.k8s.io/v1"] = ["NetworkPolicy"],
         ["apis/discovery.k8s.io/v1"] = ["EndpointSlice"],
@@ -53,6 +56,9 @@ internal sealed class ApiServer : IDisposable
 
     /// <summary>The pods that it lists. No command can run in them.</summary>
     public JsonArray Pods { get; } = [];
+
+    /// <summary>The other objects that it lists, by the last part of the path, such as "secrets".</summary>
+    public Dictionary<string, JsonArray> Lists { get; } = [];
 
     /// <summary>What the answer to a request waits for.</summary>
     public Func<string, Task> Hold { get; set; } = _ => Task.CompletedTask;
@@ -123,7 +129,8 @@ internal sealed class ApiServer : IDisposable
             case "GET" when path.EndsWith("/pods", StringComparison.Ordinal):
                 return (HttpStatusCode.OK, new JsonObject { ["items"] = Pods.DeepClone() });
             case "GET" when names % 2 == 1:
-                return (HttpStatusCode.OK, new JsonObject { ["items"] = new JsonArray() });
+                var items = Lists.GetValueOrDefault(path.Split('/')[^1], []);
+                return (HttpStatusCode.OK, new JsonObject { ["items"] = items.DeepClone() });
             case "POST":
                 return (HttpStatusCode.Created, new JsonObject { ["status"] = new JsonObject { ["allowed"] = true } });
             case "PATCH" when body!["metadata"] is null:
