@@ -4,6 +4,7 @@ using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
@@ -59,16 +60,10 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
         PodHistory[] Unread(string reason) => [new(deployed.QualifiedName, deployed.Name) { Failure = reason }];
     }
 
-    /// <summary>Kubernetes only keeps the last end of each container, and only as long as the pod exists.</summary>
     internal static IEnumerable<PodEvent> TerminationsOf(V1Pod pod)
     {
-        var containers = (pod.Status?.InitContainerStatuses ?? []).Concat(pod.Status?.ContainerStatuses ?? []);
-        foreach (var container in containers)
+        foreach (var (container, end, time) in PodDiagnosis.LastEnds(pod))
         {
-            // An init container that has done its work stays terminated, with the exit code 0.
-            var failure = container.State?.Terminated is { ExitCode: not 0 } current ? current : null;
-            if ((failure ?? container.LastState?.Terminated) is not { FinishedAt: { } finishedAt } end)
-                continue;
             var cause = end switch
             {
                 { Reason: "OOMKilled" } => "was killed for lack of memory (OOMKilled)",
@@ -76,9 +71,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
                 _ => $"ended with exit code {end.ExitCode}",
             };
             var restarts = container.RestartCount > 1 ? $"; it has restarted {container.RestartCount} times" : "";
-            yield return new(
-                finishedAt.ToUniversalTime(), EventNames.ContainerEnd,
-                $"the container {container.Name} {cause}{restarts}");
+            yield return new(time, EventNames.ContainerEnd, $"the container {container.Name} {cause}{restarts}");
         }
     }
 

@@ -81,8 +81,7 @@ internal sealed class ReportReader(
 
     private async Task AddLogsAsync(V1Pod pod, CancellationToken cancellationToken)
     {
-        var containers = (pod.Status?.InitContainerStatuses ?? []).Concat(pod.Status?.ContainerStatuses ?? []);
-        foreach (var container in containers.Where(found => s_containers.Contains(found.Name)))
+        foreach (var container in PodDiagnosis.Statuses(pod).Where(found => s_containers.Contains(found.Name)))
         {
             if (container.State?.Waiting is null)
                 await AddAsync(container.Name, isPrevious: false);

@@ -59,15 +59,23 @@ public static class PodDiagnosis
     public static bool IsRunning(V1Pod pod, string container) =>
         Statuses(pod).Any(status => status.Name == container && status.State?.Running is not null);
 
-    /// <summary>How and when each unready container has last ended.</summary>
-    public static IEnumerable<(string Description, DateTime Time)> LastTerminations(V1Pod pod)
+    /// <summary>Kubernetes only keeps the last end of each container, and only as long as the pod exists.</summary>
+    public static IEnumerable<ContainerEnd> LastEnds(V1Pod pod)
     {
-        foreach (var container in Statuses(pod).Where(status => !status.Ready))
+        foreach (var container in Statuses(pod))
         {
-            if ((container.State?.Terminated ?? container.LastState?.Terminated) is { FinishedAt: { } time } exit)
-                yield return (ContainerDiagnosis.DescribeExit(container.Name, exit), time.ToUniversalTime());
+            // An init container that has done its work stays terminated, and counts as ready.
+            var current = container.Ready ? null : container.State?.Terminated;
+            if ((current ?? container.LastState?.Terminated) is { FinishedAt: { } time } exit)
+                yield return new(container, exit, time.ToUniversalTime());
         }
     }
+
+    /// <summary>How and when each unready container has last ended.</summary>
+    public static IEnumerable<(string Description, DateTime Time)> LastTerminations(V1Pod pod) =>
+        from end in LastEnds(pod)
+        where !end.Container.Ready
+        select (ContainerDiagnosis.DescribeExit(end.Container.Name, end.Exit), end.Time);
 
     /// <summary>The time that the pod's containers get to stop.</summary>
     public static TimeSpan GracePeriod(V1Pod pod) =>
@@ -148,7 +156,8 @@ public static class PodDiagnosis
         return failure is null ? null : new(ReasonKind.Pvc, name, $"the PVC gets no volume: {failure.OneLine()}");
     }
 
-    private static IEnumerable<V1ContainerStatus> Statuses(V1Pod pod) =>
+    /// <summary>The states of all containers, including init containers and sidecars.</summary>
+    public static IEnumerable<V1ContainerStatus> Statuses(V1Pod pod) =>
         [.. pod.Status?.InitContainerStatuses ?? [], .. pod.Status?.ContainerStatuses ?? []];
 
     private static NotReadyReason DiagnoseFailure(V1Pod pod)
@@ -198,3 +207,6 @@ public static class PodDiagnosis
         .Select(entry => entry.Message ?? "")
         .Where(message => !ContainerDiagnosis.IsCacheUnsynced(message));
 }
+
+/// <summary>The last end of a container, with its time in UTC.</summary>
+public sealed record ContainerEnd(V1ContainerStatus Container, V1ContainerStateTerminated Exit, DateTime Time);

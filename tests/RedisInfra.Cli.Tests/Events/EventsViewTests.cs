@@ -80,7 +80,7 @@ public sealed class EventsViewTests
         var killed = new V1ContainerState { Terminated = new() { Reason = "OOMKilled", FinishedAt = time } };
         var status = new V1PodStatus
         {
-            InitContainerStatuses = [new() { Name = "gate", State = done }],
+            InitContainerStatuses = [new() { Name = "gate", Ready = true, State = done }],
             ContainerStatuses = [new() { Name = "redis", LastState = killed, RestartCount = 3 }],
         };
 
