@@ -33,14 +33,15 @@ internal static class ClusterChecks
         if (nfs.Declare(preflight) is { } nfsCheck)
             scope.LaterChildrenWaitFor(nfsCheck);
 
-        var name = scope.ObjectName("mark");
-        var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));
+        var name = scope.ObjectName(DeploymentMark.Role);
+        var metadata = scope.Meta(name, Labels.Create(scope.Name, DeploymentMark.Role));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
         var markerOptions = scope.Child(preflight);
         markerOptions.DependsOn.AddRange(Refusal.ThrowOnce(RefuseUncheckedAsync(scope, needs, preflight)));
-        var marker = new ConfigMap(scope.ChildName("mark"), new ConfigMapArgs { Metadata = metadata }, markerOptions);
+        var marker = new ConfigMap(
+            scope.ChildName(DeploymentMark.Role), new ConfigMapArgs { Metadata = metadata }, markerOptions);
 
         // Mocks of users' tests may return no metadata.
         var spec = marker.Metadata.Apply(

@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
@@ -7,7 +8,7 @@ namespace RedisInfra.Components;
 internal static class Labels
 {
     /// <summary>The key of the label that holds the component's name.</summary>
-    public const string Instance = "app.kubernetes.io/instance";
+    public const string Instance = CommonLabels.Instance;
 
     /// <summary>The key of the label that holds a shard's number, counted from 0.</summary>
     public const string Shard = "redisinfra.io/shard";

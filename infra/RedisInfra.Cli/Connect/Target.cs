@@ -2,6 +2,7 @@ using k8s.Models;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Connect;
@@ -15,7 +16,6 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
     public const string Twemproxy = "twemproxy";
     public const string Zookeeper = "zookeeper";
 
-    private const string Instance = "app.kubernetes.io/instance";
     private const string StatsPort = "stats";
 
     public static string KindOf(V1Pod pod) => Label(pod, "app.kubernetes.io/name");
@@ -26,7 +26,7 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
     /// <exception cref="DiagnosticException">The target or an option is wrong.</exception>
     public (List<V1Pod> Pods, int Port) Among(string @namespace, IReadOnlyList<V1Pod> all)
     {
-        var podsByKind = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
+        var podsByKind = all.Where(pod => Label(pod, CommonLabels.Instance) == Name).ToLookup(KindOf);
         if (podsByKind[Zookeeper].FirstOrDefault() is { } server)
         {
             throw new DiagnosticException(CommandLineErrors.UnknownName.At(
@@ -54,7 +54,7 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
             bool IsOfDeployment(string instance) =>
                 instance == Name || (hasProxies && instance.StartsWith($"{Name}-", StringComparison.Ordinal));
             var servers = all.Where(pod => KindOf(pod) is Redis or Sentinel or Twemproxy)
-                .Where(pod => IsOfDeployment(Label(pod, Instance)));
+                .Where(pod => IsOfDeployment(Label(pod, CommonLabels.Instance)));
             pods = [Choose("--pod", Pod, servers.ToDictionary(pod => pod.Name()))];
         }
 

@@ -34,7 +34,7 @@ internal static class RecordedDeployments
 
         // Each deployment has a mark, so a deployment whose record is lost isn't overlooked.
         var records = ByDeployment(configMaps, DeclarationRecord.Role);
-        var marks = ByDeployment(configMaps, "mark");
+        var marks = ByDeployment(configMaps, DeploymentMark.Role);
         var names = marks.Keys.Union(records.Keys).Order(StringComparer.Ordinal).ToList();
         if (names.Count == 0)
         {

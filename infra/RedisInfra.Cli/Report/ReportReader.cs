@@ -110,7 +110,7 @@ internal sealed class ReportReader(
     /// <summary>Shards with replicas, exporters and Jobs are instances of their own, with longer names.</summary>
     private string? OwnerOf(JsonObject found)
     {
-        var instance = $"{found.At("metadata", "labels", "app.kubernetes.io/instance")}";
+        var instance = $"{found.At("metadata", "labels", CommonLabels.Instance)}";
         return neighbors.Where(name => $"{instance}-".StartsWith($"{name}-", StringComparison.Ordinal))
             .MaxBy(name => name.Length);
     }

@@ -8,6 +8,7 @@ using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
@@ -73,7 +74,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     /// <summary>The label selector of its pods. It lacks the user's labels, which older pods may not have.</summary>
     public string PodSelector => string.Join(',', Labels
-        .Where(label => label.Key is "app.kubernetes.io/name" or "app.kubernetes.io/instance")
+        .Where(label => label.Key is "app.kubernetes.io/name" or CommonLabels.Instance)
         .Select(label => $"{label.Key}={label.Value}"));
 
     private JsonNode? Annotations => Spec.At("template", "metadata", "annotations");

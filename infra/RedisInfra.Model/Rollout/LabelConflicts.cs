@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 using LabelSet = System.Collections.Generic.IReadOnlyDictionary<string, string>;
 
@@ -14,7 +15,6 @@ namespace RedisInfra.Model.Rollout;
 public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet AddedLabels)
 {
     private const string ManagedBy = "app.kubernetes.io/managed-by";
-    private const string Instance = "app.kubernetes.io/instance";
     private const string Manager = "redisinfra";
 
     /// <summary>The reasons to refuse the deployment; none if no object conflicts with it.</summary>
@@ -71,7 +71,7 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
             return false;
 
         // One NetworkPolicy for every Redis of a namespace makes sense, but one PodDisruptionBudget doesn't.
-        return policy.Kind == "NetworkPolicy" ? keys.Contains(Instance) : keys.Any();
+        return policy.Kind == "NetworkPolicy" ? keys.Contains(CommonLabels.Instance) : keys.Any();
     }
 
     private bool HasLabelsOfOurPods(LabelledObject item) => item.PodLabels is { } labels && IsSelectedByUs(labels);

@@ -2,6 +2,7 @@ using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -79,7 +80,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     private static async Task<string?> UserAsync(
         IKubeClient client, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
-        var mark = inputs.Kubernetes!.AddressOf("ConfigMap", "mark");
+        var mark = inputs.Kubernetes!.AddressOf("ConfigMap", DeploymentMark.Role);
         if (await client.GetAsync(mark, cancellationToken) is not null)
             return mark.DisplayName;
         var pods = inputs.OwnPods is null ? []

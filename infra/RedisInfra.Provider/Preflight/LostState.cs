@@ -50,7 +50,7 @@ internal static class LostState
     {
         var settings = needs.Kubernetes!;
         var copies = settings.AddressOf("Secret", GeneratedValues.Role);
-        var mark = settings.AddressOf("ConfigMap", "mark");
+        var mark = settings.AddressOf("ConfigMap", DeploymentMark.Role);
         var service = mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! };
         KubeObjectRef[] signs =
             [mark, settings.AddressOf("Secret", "auth"), settings.AddressOf("Secret", "access"), service];
@@ -79,7 +79,7 @@ internal static class LostState
                     + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");
         }
 
-        // The ConfigMap "mark" is created before any password is generated, so if only the mark exists, no password is
+        // The mark is created before any password is generated, so if only the mark exists, no password is
         // lost.
         if (!hasCopies && found.Keys.Any(address => address != mark))
         {

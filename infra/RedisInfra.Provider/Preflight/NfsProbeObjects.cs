@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Storage;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 
@@ -24,7 +25,7 @@ internal sealed record NfsProbeObjects(IReadOnlyList<JsonObject> Volumes, JsonOb
         DeclaredPod template, string name, IReadOnlyDictionary<string, string> labels, ExportTrial trial)
     {
         var pod = template.AsPod(trial.Owner.Namespace, name);
-        DeclaredPod.MakeShortLived(pod, $"{template.Labels["app.kubernetes.io/instance"]}", PodLayout.NfsCheckCommand);
+        DeclaredPod.MakeShortLived(pod, $"{template.Labels[CommonLabels.Instance]}", PodLayout.NfsCheckCommand);
         foreach (var (key, value) in labels)
             pod["metadata"]!["labels"]![key] = value;
 

@@ -64,7 +64,7 @@ internal sealed class ReleaseRecord(ProviderEnvironment environment, KubernetesS
     /// <exception cref="DiagnosticException">The deployment is protected.</exception>
     public async Task RefuseProtectedAsync(CancellationToken cancellationToken)
     {
-        var mark = settings.AddressOf("ConfigMap", "mark");
+        var mark = settings.AddressOf("ConfigMap", DeploymentMark.Role);
         var client = await environment.OpenKubernetes(settings, cancellationToken);
         var existing = await client.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)

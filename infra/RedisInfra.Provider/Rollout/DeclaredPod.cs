@@ -144,7 +144,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     public static void MakeShortLived(JsonObject pod, string instance, string component)
     {
         var labels = pod["metadata"]!["labels"]!;
-        labels["app.kubernetes.io/instance"] = instance;
+        labels[CommonLabels.Instance] = instance;
         labels["app.kubernetes.io/component"] = component;
 
         var spec = pod["spec"]!.AsObject();

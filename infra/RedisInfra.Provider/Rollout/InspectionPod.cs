@@ -24,7 +24,7 @@ internal static class InspectionPod
         bool mountsExport)
     {
         var pod = declared.AsPod(@namespace, $"{member}-inspect");
-        var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
+        var instance = $"{declared.Labels[CommonLabels.Instance]}-inspect";
         DeclaredPod.MakeShortLived(pod, instance, Component);
 
         var spec = pod["spec"]!.AsObject();

@@ -16,8 +16,6 @@ namespace RedisInfra.Provider.Rollout;
 /// </summary>
 internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient client)
 {
-    private const string Instance = "app.kubernetes.io/instance";
-
     /// <inheritdoc cref="PodData.IsLossAllowed"/>
     public bool IsLossAllowed { get; init; }
 
@@ -166,7 +164,8 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
 
         async Task<IEnumerable<V1Pod>> ListReadyAsync()
         {
-            var siblings = await client.ListAsync<V1Pod>($"{Instance}={pod.GetLabel(Instance)}", cancellationToken);
+            var sameInstance = $"{CommonLabels.Instance}={pod.GetLabel(CommonLabels.Instance)}";
+            var siblings = await client.ListAsync<V1Pod>(sameInstance, cancellationToken);
             return siblings.Where(PodDiagnosis.IsReady);
         }
     }

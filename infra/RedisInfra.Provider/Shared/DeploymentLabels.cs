@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -22,7 +23,7 @@ internal static class DeploymentLabels
     /// <summary>The labels that the objects of the Kubernetes provider have, too.</summary>
     public static JsonObject Common(KubernetesSettings settings) => new()
     {
-        ["app.kubernetes.io/instance"] = settings.Deployment,
+        [CommonLabels.Instance] = settings.Deployment,
         ["app.kubernetes.io/managed-by"] = "redisinfra",
     };
 

@@ -1,6 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
@@ -56,7 +57,7 @@ internal static class ObjectRules
         if (labels.GetValueOrDefault("app.kubernetes.io/component") == "exporter")
             return true;
 
-        var hasDeploymentsName = labels.GetValueOrDefault("app.kubernetes.io/instance") == declared.Name;
+        var hasDeploymentsName = labels.GetValueOrDefault(CommonLabels.Instance) == declared.Name;
         var hasSuffix = declared.Name.EndsWith("-metrics", StringComparison.Ordinal);
         return declared.Kind == Kinds.Service && hasSuffix && !hasDeploymentsName;
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover.Sources;
 
@@ -102,7 +103,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
         var ourPods = Living.Where(pod => pod.IsManagedByUs).ToList();
         var allLabels = Services.Select(service => service.Labels).Concat(ourPods.Select(pod => pod.Labels));
         var isTwemproxy = allLabels.Any(labels => labels.GetValueOrDefault("app.kubernetes.io/name") == "twemproxy"
-            && labels.GetValueOrDefault("app.kubernetes.io/instance") == name);
+            && labels.GetValueOrDefault(CommonLabels.Instance) == name);
         foreach (var pod in ourPods)
         {
             var component = pod.AppLabel("component");
