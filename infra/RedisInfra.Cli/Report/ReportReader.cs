@@ -12,12 +12,11 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Cli.Report;
 
 /// <summary>
-/// Reads the objects and logs of a deployment for a bug report. It finds them by their labels, so it also finds what
-/// isn't declared. What can't be read is a part of the report.
+/// Reads the objects and logs of the deployments in one namespace for a bug report. It finds them by their labels, so
+/// it also finds what isn't declared. What can't be read is a part of the report.
 /// </summary>
 /// <param name="neighbors">The names of all known deployments in the namespace.</param>
-internal sealed class ReportReader(
-    DeployedComponent deployment, IReadOnlyList<string> neighbors, KubeClient client, ReportArchive archive)
+internal sealed class ReportReader(IReadOnlyList<string> neighbors, KubeClient client, ReportArchive archive)
 {
     private const int LogLines = 5000;
 
@@ -33,39 +32,49 @@ internal sealed class ReportReader(
     /// <summary>The last parts of the names of the Secrets with passwords.</summary>
     private static readonly string[] s_passwordRoles = ["auth", "users", "generated", PodLayout.Access];
 
+    /// <summary>The objects of each kind in the namespace, which all its deployments share.</summary>
+    private readonly Dictionary<string, IReadOnlyList<JsonObject>> _listed = [];
+
     public static async Task ReadAsync(
-        DeployedComponent deployment, IEnumerable<DeployedComponent> all, ReportArchive archive,
+        IEnumerable<DeployedComponent> chosen, IReadOnlyList<DeployedComponent> all, ReportArchive archive,
         CancellationToken cancellationToken)
     {
-        if (deployment.Location is not { } location)
-            return;
-        var neighbors = all.Where(other => other.Location?.Namespace == location.Namespace).Select(other => other.Name);
-        await TryAsync(archive, deployment.QualifiedName, async () =>
+        var namespaces = chosen.Where(deployment => deployment.Location is not null)
+            .GroupBy(deployment => deployment.Location! with { CaSecret = null });
+        foreach (var deployments in namespaces)
         {
-            await using var client = await location.ConnectAsync(cancellationToken);
-            await new ReportReader(deployment, [.. neighbors], client, archive).ReadAsync(cancellationToken);
-        }, cancellationToken);
+            var location = deployments.Key;
+            var neighbors = all.Where(other => other.Location?.Namespace == location.Namespace);
+            var names = string.Join(", ", deployments.Select(deployment => deployment.QualifiedName));
+            await TryAsync(archive, names, async () =>
+            {
+                await using var client = await location.ConnectAsync(cancellationToken);
+                var reader = new ReportReader([.. neighbors.Select(other => other.Name)], client, archive);
+                foreach (var deployment in deployments)
+                    await reader.ReadAsync(deployment, cancellationToken);
+            }, cancellationToken);
+        }
     }
 
-    private async Task ReadAsync(CancellationToken cancellationToken)
+    private async Task ReadAsync(DeployedComponent deployment, CancellationToken cancellationToken)
     {
         // If this fails, nothing else is read, because a log might contain one of these passwords.
-        var secrets = await ListAsync(Kinds.Secret, cancellationToken);
+        var secrets = await ObjectsOfAsync(deployment, Kinds.Secret, cancellationToken);
         foreach (var password in secrets.Where(HasPasswords).SelectMany(PasswordsIn))
             archive.Hide(password);
 
         List<JsonObject> objects = [];
         foreach (var kind in s_kinds)
-            await AddObjectsAsync(kind, () => ListAsync(kind, cancellationToken));
+            await AddObjectsAsync(kind, () => ObjectsOfAsync(deployment, kind, cancellationToken));
 
         var names = objects.Select(found => found.Name()).ToHashSet();
         var pods = objects.Where(found => found.Kind() == Kinds.Pod).Select(pod => pod.As<V1Pod>()).ToList();
         await AddObjectsAsync("Event", async () =>
         {
-            var events = await client.ListAsync("v1", "Event", labels: null, cancellationToken);
+            var events = await ListAsync("Event", labels: null, cancellationToken);
             return [.. events.Where(entry => names.Contains($"{entry["involvedObject"]?["name"]}"))];
         });
-        await Concurrently.ForEachAsync(pods, pod => AddLogsAsync(pod, cancellationToken));
+        await Concurrently.ForEachAsync(pods, pod => AddLogsAsync(deployment, pod, cancellationToken));
 
         Task AddObjectsAsync(string kind, Func<Task<List<JsonObject>>> list)
         {
@@ -79,7 +88,7 @@ internal sealed class ReportReader(
         }
     }
 
-    private async Task AddLogsAsync(V1Pod pod, CancellationToken cancellationToken)
+    private async Task AddLogsAsync(DeployedComponent deployment, V1Pod pod, CancellationToken cancellationToken)
     {
         foreach (var container in PodDiagnosis.Statuses(pod).Where(found => s_containers.Contains(found.Name)))
         {
@@ -100,11 +109,19 @@ internal sealed class ReportReader(
         }
     }
 
-    private async Task<List<JsonObject>> ListAsync(string kind, CancellationToken cancellationToken)
+    private async Task<List<JsonObject>> ObjectsOfAsync(
+        DeployedComponent deployment, string kind, CancellationToken cancellationToken)
     {
-        var all = await client.ListAsync(
-            Kinds.ApiVersionOf(kind), kind, DeploymentLabels.AnyDeployment, cancellationToken);
+        var all = await ListAsync(kind, DeploymentLabels.AnyDeployment, cancellationToken);
         return [.. all.Where(found => OwnerOf(found) == deployment.Name)];
+    }
+
+    private async Task<IReadOnlyList<JsonObject>> ListAsync(
+        string kind, string? labels, CancellationToken cancellationToken)
+    {
+        if (!_listed.ContainsKey(kind))
+            _listed[kind] = await client.ListAsync(Kinds.ApiVersionOf(kind), kind, labels, cancellationToken);
+        return _listed[kind];
     }
 
     /// <summary>Shards with replicas, exporters and Jobs are instances of their own, with longer names.</summary>

@@ -44,6 +44,16 @@ public sealed class ReportCommandTests : IDisposable
         Assert.Contains("app plain [secret] [secret] [secret] [secret]", files["cache/objects/Event.json"]);
     }
 
+    [Fact]
+    public async Task Report_TwoDeployments_ListsEachKindOnce_AndKeepsThemApart()
+    {
+        var files = await ReportAsync();
+
+        Assert.Single(_server.Requests, request => request.Contains("/statefulsets", StringComparison.Ordinal));
+        Assert.Contains("queue-mark", files["queue/objects/ConfigMap.json"]);
+        Assert.DoesNotContain("cache-mark", files["queue/objects/ConfigMap.json"]);
+    }
+
     private static JsonObject ObjectOf(string deployment, string role) => new()
     {
         ["metadata"] = new JsonObject
