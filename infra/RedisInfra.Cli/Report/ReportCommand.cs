@@ -50,10 +50,8 @@ internal sealed class ReportCommand(IAnsiConsole console)
         }
 
         var records = await StateReader.ReadAsync(console, parsed, cancellationToken);
-        var name = parsed.GetValue(_name);
         // A deployment whose record is unreadable still has objects and logs.
-        var unreadable = records.All.Except(records.Deployments).Where(found => found.QualifiedName == name).ToList();
-        var deployments = unreadable.Count > 0 ? unreadable : records.Choose(name);
+        var deployments = parsed.GetValue(_name) is { } name ? [records.FindEvenIfUnreadable(name)] : records.All;
 
         var archive = new ReportArchive();
         archive.Add("version.txt", $"RedisInfra {PackageRelease.Version}\n");

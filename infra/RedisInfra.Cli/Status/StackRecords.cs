@@ -44,8 +44,15 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> All)
     /// <exception cref="DiagnosticException">The stack has no single readable deployment with this name.</exception>
     public DeployedComponent Find(string name)
     {
+        var deployment = FindEvenIfUnreadable(name);
+        return deployment.FormatError is { } error ? throw new DiagnosticException(error) : deployment;
+    }
+
+    /// <exception cref="DiagnosticException">The stack has no single deployment with this name.</exception>
+    public DeployedComponent FindEvenIfUnreadable(string name)
+    {
         if (All.Where(deployment => deployment.QualifiedName == name).ToList() is [var only])
-            return only.FormatError is { } error ? throw new DiagnosticException(error) : only;
+            return only;
         var other = Namespace is null ? "stack with --stack" : "namespace";
         throw new DiagnosticException(CommandLineErrors.UnknownName.At(
             name, DescribeUnknown(name, [.. All.Select(deployment => deployment.QualifiedName)]),
