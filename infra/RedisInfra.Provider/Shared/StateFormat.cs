@@ -30,7 +30,7 @@ internal static class StateFormat
     /// <param name="inputs">Its inputs in the state.</param>
     public static Diagnostic? Check(string name, string type, PropertyBag inputs)
     {
-        if (FindProblem(type, inputs, isWhole: true) is not { } problem)
+        if ((FindProblemInPart(type, inputs) ?? FindMismatch(type, inputs)) is not { } problem)
             return null;
 
         var own = PackageRelease.Version;
@@ -52,10 +52,10 @@ internal static class StateFormat
     }
 
     /// <summary>Whether the records among some of the inputs of a resource can be read.</summary>
-    public static bool CanReadPart(string type, PropertyBag inputs) =>
-        FindProblem(type, inputs, isWhole: false) is null;
+    public static bool CanReadPart(string type, PropertyBag inputs) => FindProblemInPart(type, inputs) is null;
 
-    private static string? FindProblem(string type, PropertyBag inputs, bool isWhole)
+    /// <summary>Checks the type, the format and the records, which needn't be all inputs of the resource.</summary>
+    private static string? FindProblemInPart(string type, PropertyBag inputs)
     {
         if (ObjectSchema.Find(type) is not { } schema)
             return $"Its type {type} is unknown.";
@@ -64,13 +64,6 @@ internal static class StateFormat
         {
             if (inputs.Read<int>(FormatInput) is > Current and var format)
                 return $"It has the newer format {format}.";
-
-            var mismatches = schema.FindMismatches(inputs);
-            if (inputs.Find("kubernetes") is { } kubernetes && kubernetes.TryGetMap(out var target))
-                mismatches = mismatches.Concat(ObjectSchema.For<KubernetesTargetArgs>().FindMismatches(target));
-            if (isWhole && mismatches.FirstOrDefault() is { } mismatch)
-                return Describe(mismatch);
-
             foreach (var (input, record) in InputRecords.TypesIn(schema, inputs))
                 inputs.Read(input, record);
             return null;
@@ -79,7 +72,16 @@ internal static class StateFormat
         {
             return Describe(malformed.Diagnostics[0]);
         }
-
-        static string Describe(Diagnostic invalid) => $"Its {invalid.Where} doesn't fit. {invalid.Cause}";
     }
+
+    /// <summary>Compares all inputs of a resource with the schema of its type, which must be known.</summary>
+    private static string? FindMismatch(string type, PropertyBag inputs)
+    {
+        var mismatches = ObjectSchema.Find(type)!.FindMismatches(inputs);
+        if (inputs.Find("kubernetes") is { } kubernetes && kubernetes.TryGetMap(out var target))
+            mismatches = mismatches.Concat(ObjectSchema.For<KubernetesTargetArgs>().FindMismatches(target));
+        return mismatches.Select(Describe).FirstOrDefault();
+    }
+
+    private static string Describe(Diagnostic invalid) => $"Its {invalid.Where} doesn't fit. {invalid.Cause}";
 }
