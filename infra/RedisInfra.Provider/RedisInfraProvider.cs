@@ -130,7 +130,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         return response;
 
         Task<CreateResponse> CreateAsync() => _recorder.ApplyAsync(
-            (request.Urn, request.Type, request.Inputs), request.Preview,
+            new(request.Urn, request.Type, request.Inputs), request.Preview,
             () => ResourceFor(request.Type).CreateAsync(request, stop.Token), stop.Token);
     }
 
@@ -145,7 +145,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         return response;
 
         Task<UpdateResponse> UpdateAsync() => _recorder.ApplyAsync(
-            (request.Urn, request.Type, request.NewInputs), request.Preview,
+            new(request.Urn, request.Type, request.NewInputs), request.Preview,
             () => ResourceFor(request.Type).UpdateAsync(request, stop.Token), stop.Token);
     }
 

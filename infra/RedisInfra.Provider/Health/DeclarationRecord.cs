@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Pulumi;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Shared;
@@ -43,8 +42,7 @@ internal sealed record DeclarationRecord(IReadOnlyDictionary<string, string> Ent
     }
 
     /// <summary>The record of these resources. It leaves out the types that no command needs.</summary>
-    public static DeclarationRecord From(
-        IEnumerable<(Urn Urn, string Type, PropertyBag Inputs)> resources, bool isComplete)
+    public static DeclarationRecord From(IEnumerable<DeclaredResource> resources, bool isComplete)
     {
         var entries = new Dictionary<string, string>();
         foreach (var (urn, type, inputs) in resources.Where(resource => IsKeptFor(resource.Type)))

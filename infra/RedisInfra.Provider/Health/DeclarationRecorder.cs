@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -20,8 +19,7 @@ internal sealed class DeclarationRecorder(ProviderEnvironment environment, Engin
 
     /// <summary>Creates or updates a resource, and records that unless it is a preview.</summary>
     public async Task<T> ApplyAsync<T>(
-        (Urn Urn, string Type, PropertyBag Inputs) resource, bool isPreview, Func<Task<T>> apply,
-        CancellationToken cancellationToken)
+        DeclaredResource resource, bool isPreview, Func<Task<T>> apply, CancellationToken cancellationToken)
     {
         if (KubernetesSettings.In(resource.Inputs) is not { Deployment: { } name } settings)
             return await apply();
@@ -43,7 +41,7 @@ internal sealed class DeclarationRecorder(ProviderEnvironment environment, Engin
         return response;
 
         // A repair must not depend on the record. The HealthCheck fails if the cause is still there.
-        async Task TryWriteAsync(IEnumerable<(Urn, string, PropertyBag)> resources, bool mayCreate)
+        async Task TryWriteAsync(IEnumerable<DeclaredResource> resources, bool mayCreate)
         {
             var patch = DeclarationRecord.From(resources, isComplete: false).ToPatch(removed: []);
             try

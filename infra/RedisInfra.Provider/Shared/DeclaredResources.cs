@@ -13,27 +13,29 @@ internal sealed class DeclaredResources
     private readonly ConcurrentDictionary<Urn, Entry> _byUrn = new();
 
     public void Add(Urn urn, string type, PropertyBag inputs) =>
-        _byUrn[urn] = new Entry(type, inputs, KubernetesSettings.In(inputs));
+        _byUrn[urn] = new Entry(new(urn, type, inputs), KubernetesSettings.In(inputs));
 
     /// <summary>The checked inputs of a resource; null if this run doesn't declare it.</summary>
-    public PropertyBag? InputsOf(Urn urn) => _byUrn.GetValueOrDefault(urn)?.Inputs;
+    public PropertyBag? InputsOf(Urn urn) => _byUrn.GetValueOrDefault(urn)?.Resource.Inputs;
 
     /// <summary>Whether a resource belongs to the deployment or pool that these settings name.</summary>
     public bool HasGroupOf(KubernetesSettings settings) =>
         _byUrn.Values.Any(entry => entry.BelongsTo(settings) && entry.Settings!.Group == settings.Group);
 
     /// <summary>The resources that belong to the deployment that these settings name.</summary>
-    public IEnumerable<(Urn Urn, string Type, PropertyBag Inputs)> Of(KubernetesSettings settings) =>
-        _byUrn.Where(pair => pair.Value.BelongsTo(settings))
-            .Select(pair => (pair.Key, pair.Value.Type, pair.Value.Inputs));
+    public IEnumerable<DeclaredResource> Of(KubernetesSettings settings) =>
+        _byUrn.Values.Where(entry => entry.BelongsTo(settings)).Select(entry => entry.Resource);
 
     /// <summary>The resources of one type that belong to that deployment.</summary>
     public IEnumerable<Urn> Find(string type, KubernetesSettings settings) =>
         Of(settings).Where(resource => resource.Type == type).Select(resource => resource.Urn);
 
-    private sealed record Entry(string Type, PropertyBag Inputs, KubernetesSettings? Settings)
+    private sealed record Entry(DeclaredResource Resource, KubernetesSettings? Settings)
     {
         public bool BelongsTo(KubernetesSettings other) =>
             Settings?.Target == other.Target && Settings.Deployment == other.Deployment;
     }
 }
+
+/// <summary>A resource of this provider, with its checked inputs.</summary>
+internal sealed record DeclaredResource(Urn Urn, string Type, PropertyBag Inputs);

@@ -35,7 +35,7 @@ public sealed class DeclarationRecordTests
 
         var entries = (
             from resource in resources
-            let record = DeclarationRecord.From([(resource.Urn, resource.Type, resource.Inputs)], isComplete: true)
+            let record = DeclarationRecord.From([new(resource.Urn, resource.Type, resource.Inputs)], isComplete: true)
             from json in record.Entries.Values
             select Document.Read<RecordedResource>(json).Value!).ToList();
 
@@ -51,7 +51,7 @@ public sealed class DeclarationRecordTests
         static DeclarationRecord RecordOf(string stack)
         {
             const string Type = "redisinfra:index:Preflight";
-            return DeclarationRecord.From([(new($"urn:pulumi:{stack}::shop::{Type}::cache"), Type, [])], true);
+            return DeclarationRecord.From([new(new($"urn:pulumi:{stack}::shop::{Type}::cache"), Type, [])], true);
         }
     }
 
