@@ -2,6 +2,8 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Health;
@@ -74,6 +76,18 @@ public sealed class AvailabilityRiskTests
             0, pod => pod with { IsReady = false, IsRunning = isRunning, State = "OOMKilled", Agent = reply });
 
         Assert.Equal(expected, Assert.Single(_cache.Evaluate().Findings).Message.Text);
+    }
+
+    [Fact]
+    public void Evaluate_SingleZookeeperServer_IsAdvisedMoreServers()
+    {
+        var single = new TestDeployment(container: ServerContainers.Zookeeper);
+        single.Change(Kinds.StatefulSet, found => found with { Durability = Durability.Volume });
+
+        var note = $"{Assert.Single(single.Evaluate().Findings)}";
+
+        Assert.Contains("three servers", note);
+        Assert.DoesNotMatch("replica|keys", note);
     }
 
     [Theory]

@@ -5,6 +5,7 @@ using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
@@ -156,12 +157,19 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         foreach (var workload in declaration.Workloads)
         {
             var durability = observation.Find(workload.Kind, workload.Name)?.Durability;
+            var isZookeeper = roster.Declared
+                .Any(pod => pod.Workload == workload.Name && pod.Container == ServerContainers.Zookeeper);
+            var isSingle = durability is not null && workload.Replicas == 1;
             if (durability == Durability.None)
                 yield return Note("The data is only in memory or in the pod, so a restart loses it.");
-            else if (durability is not null && workload.Replicas == 1)
+            else if (isSingle && isZookeeper)
+                yield return Note("The ensemble has only one server, so it is unavailable while that pod restarts.");
+            else if (isSingle)
                 yield return Note("The server has no replica, so its keys are unavailable while its pod restarts.");
 
-            Finding Note(string text) => Finding.About(workload.Name, HealthLevel.Ok, HealthErrors.DeclaredRisk, text);
+            Finding Note(string text) => Finding.About(
+                workload.Name, HealthLevel.Ok, HealthErrors.DeclaredRisk, text,
+                remedy: isZookeeper ? "If you don't want that risk, declare three servers on PVCs or NFS." : null);
         }
     }
 }
