@@ -25,7 +25,9 @@ public static class FullMemory
 
         var isFull = used * 100 >= maxMemory * FullPercent;
         var error = isFull ? ServerErrors.MemoryFull : ServerErrors.MemoryNearlyFull;
+        var isInCluster = info.Number("cluster_enabled") == 1;
         return error.At(
-            name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.");
+            name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.",
+            remedy: isInCluster ? error.Remedy : "Declare more memory, or store less data.");
     }
 }

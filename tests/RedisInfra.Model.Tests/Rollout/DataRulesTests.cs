@@ -310,6 +310,18 @@ public sealed class DataRulesTests
             $"role:master\nused_memory:{used}\nmaxmemory:100\nmaxmemory_policy:{policy}\n"
             + $"db0:keys=9,expires={expiring}"))?.Code);
 
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, true)]
+    public void FullMemory_Advice_OnlyNamesShardsInACluster(int clusterEnabled, bool namesShards)
+    {
+        var info = InfoText.Parse(
+            $"cluster_enabled:{clusterEnabled}\nrole:master\nused_memory:99\nmaxmemory:100\n"
+            + "maxmemory_policy:noeviction");
+
+        Assert.Equal(namesShards, FullMemory.Check("q-0", info)!.Remedy.Contains("shards", StringComparison.Ordinal));
+    }
+
     private static void Is(string? risk, DeclaredServers declared, params RunningServer[] servers)
     {
         var found = DataRules.FindRisks("q", declared, servers).Select(one => $"{one.Kind} {one.Finding}");
