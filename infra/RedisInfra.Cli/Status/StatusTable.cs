@@ -11,6 +11,9 @@ internal sealed record StatusTable(string Kind, string Name, string Summary, IRe
 {
     public bool IsOfSentinelSet => Kind is "servers" or "sentinels";
 
+    /// <summary>Whether the title has the deployment's level. Proxies may be fine while their master fails.</summary>
+    public bool ShowsLevel => Kind is not ("sentinels" or "proxies" or "backups");
+
     /// <summary>The number of rows whose state isn't ok.</summary>
     public int FaultyRows => Rows.Count(row => row.Any(cell => cell.IsFault));
 }

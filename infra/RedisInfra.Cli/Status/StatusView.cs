@@ -88,8 +88,8 @@ internal static class StatusView
         var hidden = others.SelectMany(set => set).ToList();
         foreach (var table in tables.Except(hidden))
         {
-            var level = Colored(deployment.Health.Level);
-            var title = $"{Markup.Escape(table.Name)}: {level}, {Markup.Escape(table.Summary)}";
+            var level = table.ShowsLevel ? $"{Colored(deployment.Health.Level)}, " : "";
+            var title = $"{Markup.Escape(table.Name)}: {level}{Markup.Escape(table.Summary)}";
             yield return StatusCell.ToTable(title, table.Rows);
         }
 

@@ -39,6 +39,18 @@ public sealed class StatusViewTests
         Assert.Contains("cache-1 7 2.0 KiB 4.0 KiB 50 % n1 redis 8.8.0 3 d failing RI4921", lines);
     }
 
+    [Theory]
+    [InlineData("proxies")]
+    [InlineData("sentinels")]
+    [InlineData("backups")]
+    public void Show_MasterIsFull_OtherTablesAreNotCalledFailing(string kind)
+    {
+        var health = new DeploymentHealth([new(HealthLevel.Failing, ServerErrors.MemoryFull.At("cache-0"))]);
+        var table = new StatusTable(kind, "cache", kind, [[StatusCell.State("ok")]]);
+
+        Assert.Contains($"cache: {kind}", Lines(new StackStatus([new DeploymentStatus("cache", health, [table])])));
+    }
+
     [Fact]
     public void Show_TwoDeployments_HasTotalsAndEndsWithWhatEachLacks()
     {
