@@ -38,9 +38,13 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
         }
     }
 
-    /// <summary>Names the contexts and namespaces of a preview's deployments.</summary>
+    /// <summary>Names the contexts and namespaces of a preview's deployments; "" if the program has failed.</summary>
     public Task<string> DescribeAsync(PreviewDocument preview, CancellationToken cancellationToken)
     {
+        var declaresNothing = preview.Steps.All(step => step.Type == PlannedStep.StackType);
+        if (declaresNothing && preview.Messages.Any(message => message.IsError))
+            return Task.FromResult("");
+
         // A user's program may give a deployment another kubeconfig than the stack has.
         var secretKubeconfig = Project.RunsOwnProgram ? Default.Kubeconfig : null;
         return DescribeAsync([.. PreviewLocations.In(preview, secretKubeconfig)], cancellationToken);

@@ -113,6 +113,7 @@ public sealed class ExitCodeTests : IDisposable
 
         Assert.True(exit == ExitCodes.Refused, $"exit code {exit}:\n{text}");
         Assert.Contains($"error: {code} ", text);
+        Assert.DoesNotContain("namespace", text);
     }
 
     [Fact]
