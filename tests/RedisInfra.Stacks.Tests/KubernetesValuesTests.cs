@@ -6,6 +6,19 @@ namespace RedisInfra.Stacks.Tests;
 /// <summary>Keys of <c>pod</c> that are written as in Kubernetes' manifests.</summary>
 public sealed class KubernetesValuesTests
 {
+    [Theory]
+    [InlineData("cpu: 500", "The value 500 means 500 cores. Write 500m, or 500000m if you need that many cores.")]
+    [InlineData("memory: 32Mi", "Use 64Mi or more.")]
+    [InlineData("memory: 512m", "because 512m is half a byte.")]
+    public async Task Read_MistakenAmount_GetsTheAdviceThatFitsIt(string amount, string advice)
+    {
+        var deployments = Stack.DeploymentsOf($"orders: {{ resources: {{ {amount} }} }}");
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => Stack.ReadAsync(deployments));
+
+        Assert.EndsWith(advice, refusal.Message);
+    }
+
     [Fact]
     public async Task Pod_AsInAManifest_IsRead()
     {

@@ -11,6 +11,9 @@ internal static class ValueRules
 {
     private const long Mebibyte = 1 << 20;
 
+    /// <summary>A larger number without a unit is much more likely to lack its "m" than to be meant.</summary>
+    private const int MaxPlainCores = 64;
+
     /// <param name="name">The name of the component.</param>
     /// <param name="workload">The longest name among its workloads.</param>
     /// <param name="violations">Receives the findings.</param>
@@ -120,9 +123,10 @@ internal static class ValueRules
             }
             else if (bytes < minMebibytes * Mebibyte)
             {
+                var hint = value.EndsWith('m') ? " Write the unit as in 512Mi, because 512m is half a byte." : "";
                 violations.Add(
                     ArgumentErrors.InvalidValue, field, $"The amount {value} is too small for {who}.",
-                    remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
+                    remedy: $"Use {minMebibytes}Mi or more.{hint}");
             }
         });
 
@@ -132,7 +136,15 @@ internal static class ValueRules
         var isPositive = Quantity.TryParse(value, out var cores) && cores.Value > 0;
         var hasOtherUnit = value is [.., not 'm' and var last] && char.IsLetter(last);
         if (!isPositive || hasOtherUnit)
+        {
             violations.AddMalformed(field, value, "a positive number of cores", "Write it like 250m or 1.5.");
+        }
+        else if (cores?.Value > MaxPlainCores && value.All(char.IsAsciiDigit))
+        {
+            violations.Add(
+                ArgumentErrors.InvalidValue, field, $"The value {value} means {value} cores.",
+                remedy: $"Write {value}m, or {value}000m if you need that many cores.");
+        }
     }
 
     private static bool IsLabelText(string text) =>
