@@ -1,9 +1,20 @@
 using RedisInfra.Components;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks.Tests;
 
 public sealed class ZookeeperTests
 {
+    [Fact]
+    public async Task Read_MaxBufferInConfig_IsRefusedBecauseItHasNoEffectThere()
+    {
+        var deployments = Stack.DeploymentsOf("zk: { topology: zookeeper, config: { jute.maxbuffer: '4194304' } }");
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => Stack.ReadAsync(deployments));
+
+        Assert.Contains("JVMFLAGS", refusal.Message);
+    }
+
     [Fact]
     public async Task Read_EveryKey_IsTaken()
     {

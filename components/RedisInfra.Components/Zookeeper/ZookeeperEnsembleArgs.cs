@@ -74,7 +74,10 @@ public sealed class ZookeeperEnsembleArgs : RedisInfraArgs
     [OnChange(ChangeKind.Restart)]
     public RedisTlsArgs? Tls { get; set; }
 
-    /// <summary>Additional settings of zoo.cfg. Settings that the component makes itself are refused.</summary>
+    /// <summary>
+    /// Additional settings of zoo.cfg. Settings that the component makes itself are refused. Options of Java go into
+    /// the pod's environment variable JVMFLAGS.
+    /// </summary>
     /// <value>Keys with their values; none unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public InputMap<string> Config { get; set; } = new();

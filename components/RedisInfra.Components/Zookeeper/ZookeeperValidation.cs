@@ -23,6 +23,8 @@ internal static class ZookeeperValidation
         new("admin.enableServer", "everyone could use it without a password"),
         new("db.autocreate", "a server that has lost its disk would vote without the data"),
         new("forceSync", "a crash of the machine would lose acknowledged writes"),
+        new("jute.maxbuffer", "ZooKeeper only reads it as a property of Java",
+            "Set the variable JVMFLAGS to -Djute.maxbuffer=BYTES in `Pod.Env`."),
         new("metricsProvider.className metricsProvider.httpPort", "there is an argument for it", "Use `Metrics`."),
         new("secureClientPort serverCnxnFactory sslQuorum portUnification", "there is an argument for it",
             "Use `Tls`."),

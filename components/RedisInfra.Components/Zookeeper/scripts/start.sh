@@ -8,4 +8,6 @@ if [ -z "${CLASSPATH:-}" ]; then
 fi
 export CLASSPATH="/etc/redisinfra:$CLASSPATH"
 read -r _ <> /run/redisinfra/gate
-exec java "-Xms${HEAP_MB}m" "-Xmx${HEAP_MB}m" @/run/redisinfra/java.args
+# JVMFLAGS is split into words, as zkServer.sh does. It comes first, so that our arguments win.
+# shellcheck disable=SC2086
+exec java ${JVMFLAGS:-} "-Xms${HEAP_MB}m" "-Xmx${HEAP_MB}m" @/run/redisinfra/java.args
