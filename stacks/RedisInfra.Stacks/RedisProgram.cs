@@ -2,6 +2,7 @@ using System.Text.Json;
 using Pulumi;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks;
@@ -9,12 +10,16 @@ namespace RedisInfra.Stacks;
 /// <summary>The program: declares the stack file's deployments.</summary>
 internal static class RedisProgram
 {
+    /// <summary>The entries of pulumi:disable-default-providers that cover a provider of the components.</summary>
+    private static readonly string[] s_neededProviders = ["*", "kubernetes", "random", "redisinfra"];
+
     /// <summary>Declares everything; returns the stack's outputs.</summary>
     /// <exception cref="RunException">The stack file is refused; the message has all its errors.</exception>
     public static async Task<IDictionary<string, object?>> DeclareAsync()
     {
         try
         {
+            RequireDefaultProviders();
             var deployments = await StackFile.ReadAsync(Deployment.Instance.StackName, await ReadConfigAsync());
             var endpoints = deployments.SelectMany(deployment => deployment.Declare()).ToList();
             var outputs = new Dictionary<string, object?>
@@ -31,6 +36,22 @@ internal static class RedisProgram
             // Pulumi prints a RunException's message alone, and any other exception with its stack trace.
             throw new RunException(refused.Message, refused);
         }
+    }
+
+    private static void RequireDefaultProviders()
+    {
+        var setting = Json(new Config("pulumi"), "disable-default-providers");
+        if (setting is not { ValueKind: JsonValueKind.Array } list)
+            return;
+        var disabled = list.EnumerateArray().Select(name => $"{name}").Intersect(s_neededProviders).ToList();
+        if (disabled.Count == 0)
+            return;
+
+        throw new DiagnosticException(ArgumentErrors.UnsupportedSetting.At(
+            "pulumi:disable-default-providers", $"The list has {Amounts.List(disabled)}.",
+            cause: "The deployments of a stack file use the default providers kubernetes, random and redisinfra.",
+            remedy: "Allow these providers, and select the cluster with kubernetes:context. To use explicit "
+                + $"providers, write a program: see {Docs.Link("docs/how-to/csharp.md")}."));
     }
 
     private static Dictionary<string, Output<string>> OutputsByEndpoint(

@@ -137,6 +137,21 @@ public sealed class RedisProgramTests
         Assert.Contains("RI2003 Pulumi.dev.yaml: redis-infra:redis.orders.shards: ", failure.ToString());
     }
 
+    [Theory]
+    [InlineData("""["aws", "kubernetes"]""", "RI2015")]
+    [InlineData("""["*"]""", "RI2015")]
+    [InlineData("""["aws"]""", null)]
+    public async Task Declare_DefaultProvidersAreDisabled_IsRefusedIfOneIsNeeded(string disabled, string? code)
+    {
+        var failure = await Record.ExceptionAsync(() => RunAsync(new()
+        {
+            ["redis-infra:redis"] = """{ "orders": {} }""",
+            ["pulumi:disable-default-providers"] = disabled,
+        }));
+
+        Assert.Equal(code, failure?.Message.Split(' ')[0]);
+    }
+
     [Fact]
     public async Task Declare_NamesThatMeet_RefusedAllAtOnce()
     {
