@@ -1,5 +1,7 @@
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Connect;
 
@@ -35,6 +37,16 @@ internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
         var busy = pods.Where(pod => BusyScript.IsReportedIn(pod.Role)).ToList();
         var hasMaster = pods.Any(pod => pod.Role == "master");
         return busy is [var only] && !hasMaster ? only.Pod : null;
+    }
+
+    /// <summary>Explains why none of the pods gets the commands.</summary>
+    public static Diagnostic DescribeNoChoice(string deployment, IReadOnlyList<PodRole> pods)
+    {
+        // Such a server also refuses a user who selects its pod.
+        var isAtMaxClients = pods.Any(pod => pod.Role.Contains("ERR max number of clients", StringComparison.Ordinal));
+        return CommandLineErrors.NoSingleMaster.At(
+            deployment, $"The pods don't show which one should get the commands ({string.Join("; ", pods)}).",
+            remedy: isAtMaxClients ? HealthErrors.TooManyClients.Remedy : null);
     }
 
     /// <summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -45,14 +44,8 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
         }
 
         session._roles = await pods.RolesAsync(cancellationToken);
-        var first = PodRole.First(session._roles) ?? await pods.FindBusyAsync(cancellationToken);
-        if (first is null)
-        {
-            throw new DiagnosticException(CommandLineErrors.NoSingleMaster.At(
-                pods.Target.Name,
-                $"The pods don't show which one should get the commands ({string.Join("; ", session._roles)})."));
-        }
-
+        var first = PodRole.First(session._roles) ?? await pods.FindBusyAsync(cancellationToken)
+            ?? throw new DiagnosticException(PodRole.DescribeNoChoice(pods.Target.Name, session._roles));
         await session.UseAsync(first, cancellationToken);
         return session;
     }

@@ -26,6 +26,12 @@ public class PodRoleTests
         Assert.Equal(pod, PodRole.OnlyBusy([.. pods]));
     }
 
+    [Theory]
+    [InlineData("not ready", "connect --pod")]
+    [InlineData("q-0 refuses the user redisinfra-admin: ERR max number of clients reached", "raise maxclients")]
+    public void DescribeNoChoice_ForEachReason_AdvisesWhatHelps(string role, string advice) =>
+        Assert.Contains(advice, PodRole.DescribeNoChoice("q", [new("q-0", role)]).Remedy);
+
     [Fact]
     public void Owner_OfTwoThatClaimASlot_HasTheLaterEpoch()
     {
