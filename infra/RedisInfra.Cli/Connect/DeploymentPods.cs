@@ -136,7 +136,7 @@ internal sealed class DeploymentPods(
     private async Task<Connection> OpenAsync(string pod, Login? login, CancellationToken cancellationToken)
     {
         var stream = await connector.ConnectAsync(new Member(pod, 0, 0, pod, port), cancellationToken);
-        var connection = new Connection(pod, stream);
+        var connection = new Connection(pod, stream, isProxy: admin is null);
         try
         {
             var reply = login is null ? RespValue.Null : await connection.SendAsync(login.Command, cancellationToken);
