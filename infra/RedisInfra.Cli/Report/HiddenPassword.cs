@@ -19,20 +19,22 @@ internal sealed partial class HiddenPassword
     /// <summary>No name continues to the right, as in "redis-0" or "redis.conf".</summary>
     private const string WordEnd = @"(?![\w/-]|\.\w)";
 
-    private readonly bool _mayBeCommon;
     private readonly Regex _pattern;
 
     public HiddenPassword(string password)
     {
         var mayBeWord = password.Length < PasswordText.MinLength && password.All(char.IsAsciiLetter);
-        _mayBeCommon = mayBeWord || password.Length < MinDistinctLength;
+        MayBeCommon = mayBeWord || password.Length < MinDistinctLength;
         var anywhere = SecretText.Pattern(password);
-        _pattern = _mayBeCommon ? new Regex($"{WordStart}{anywhere}{WordEnd}", anywhere.Options) : anywhere;
+        _pattern = MayBeCommon ? new Regex($"{WordStart}{anywhere}{WordEnd}", anywhere.Options) : anywhere;
     }
+
+    /// <summary>Whether other text may have the same word, so that its gaps give the password away.</summary>
+    public bool MayBeCommon { get; }
 
     public string RemoveFrom(string text, bool isJson)
     {
-        if (_mayBeCommon && isJson)
+        if (MayBeCommon && isJson)
             return JsonString().Replace(text, found => found.Value.Contains(' ') ? Remove(found.Value) : found.Value);
         return Remove(text);
     }

@@ -17,6 +17,8 @@ internal sealed class ReportArchive
     /// <summary>What couldn't be read, each with the reason.</summary>
     public ConcurrentBag<string> Gaps { get; } = [];
 
+    public bool HasCommonPassword => _passwords.Any(password => new HiddenPassword(password).MayBeCommon);
+
     public void Add(string path, string text) => _files[path] = text;
 
     /// <summary>Adds Kubernetes objects, without the fields in which users may have written a secret.</summary>

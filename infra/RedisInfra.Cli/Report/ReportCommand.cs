@@ -66,6 +66,8 @@ internal sealed class ReportCommand(IAnsiConsole console)
         archive.Save(path);
         console.WriteLine($"Wrote {path}. It has no Secrets, passwords or values of keys.");
         console.WriteLine("It can name keys, users and addresses, so look through it before you publish it.");
+        if (archive.HasCommonPassword)
+            console.WriteLine("warning: A password is so weak that readers may guess it from where it is hidden.");
         if (archive.Gaps.Count == 0)
             return ExitCodes.Done;
         console.WriteLine($"warning: {Amounts.Count(archive.Gaps.Count, "part")} couldn't be read: see missing.txt.");

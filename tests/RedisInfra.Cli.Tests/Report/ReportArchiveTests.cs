@@ -72,6 +72,7 @@ public sealed class ReportArchiveTests : IDisposable
         Assert.Equal(
             """[{"name":"redis","port":6379,"message":"tried [secret] and [secret]"}]""",
             JsonNode.Parse(Save()["pods.json"])!.ToJsonString());
+        Assert.True(_archive.HasCommonPassword);
     }
 
     [Fact]
