@@ -17,7 +17,7 @@ public sealed class MonitoringTests
     {
         var args = (await Args($$"""{ "a": { "topology": "{{topology}}", "monitoring": {} } }"""))!;
 
-        Assert.Equal((true, true, false), (args.Alerts, args.Dashboard, args.Required));
+        Assert.Equal((true, false), (args.Alerts, args.Required));
         Assert.Null(args.Namespace);
     }
 
@@ -28,20 +28,15 @@ public sealed class MonitoringTests
             { "a": { "monitoring": {
                 "image": "registry.example/redis_exporter:v1.92.1", "resources": { "memory": "32Mi", "cpu": "10m" },
                 "namespace": "watching", "labels": { "release": "prometheus" }, "interval": "15s", "alerts": false,
-                "dashboard": true, "dashboardNamespace": "grafana", "dashboardLabels": { "dashboards": 1 },
                 "required": true } } }
             """))!;
 
-        Assert.Equal((false, true, true), (args.Alerts, args.Dashboard, args.Required));
+        Assert.Equal((false, true), (args.Alerts, args.Required));
         Assert.NotNull(args.Namespace);
-        Assert.NotNull(args.DashboardNamespace);
         Assert.Equal("registry.example/redis_exporter:v1.92.1", await Inputs.KnownAsync(args!.Image));
-        Assert.Equal(
-            ("watching", "grafana"),
-            (await Inputs.KnownAsync(args.Namespace), await Inputs.KnownAsync(args.DashboardNamespace)));
+        Assert.Equal("watching", await Inputs.KnownAsync(args.Namespace));
         Assert.Equal(TimeSpan.FromSeconds(15), args.Interval);
         Assert.Equal("release=prometheus", await Inputs.KnownAsync<string>(Inputs.Text(args.Labels)));
-        Assert.Equal("dashboards=1", await Inputs.KnownAsync<string>(Inputs.Text(args.DashboardLabels)));
     }
 
     [Fact]

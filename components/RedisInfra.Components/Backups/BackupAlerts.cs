@@ -2,21 +2,13 @@ using RedisInfra.Contract.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>The alerts and panels of backups. Their metrics come from kube-state-metrics.</summary>
+/// <summary>The alerts of backups. Their metrics come from kube-state-metrics.</summary>
 internal static class BackupAlerts
 {
     /// <param name="names">The CronJobs that take the backups.</param>
     /// <param name="args">The declared backups, with the schedules of the CronJobs.</param>
-    public static MonitoringSpec Create(IReadOnlyList<string> names, RedisBackupArgs args) => new(
-        Sources: [],
-        ns => [.. names.SelectMany(name => Alerts(ns, name, args))],
-        ns =>
-        [
-            new Panel("Age of the last backup", "s", [.. names.Select(name => (Age(ns, name), name))]),
-            new Panel(
-                "Age of the last test restore that passed", "s",
-                [.. names.Select(name => (Age(ns, BackupLayout.TestOf(name)), name))]),
-        ]);
+    public static MonitoringSpec Create(IReadOnlyList<string> names, RedisBackupArgs args) =>
+        new(Sources: [], ns => [.. names.SelectMany(name => Alerts(ns, name, args))]);
 
     private static IEnumerable<AlertRule> Alerts(string ns, string name, RedisBackupArgs args)
     {
@@ -84,6 +76,4 @@ internal static class BackupAlerts
 
     private static string LastSuccess(string ns, string cronJob) =>
         $"max(kube_cronjob_status_last_successful_time{Series(ns, cronJob)})";
-
-    private static string Age(string ns, string cronJob) => $"time() - {LastSuccess(ns, cronJob)}";
 }

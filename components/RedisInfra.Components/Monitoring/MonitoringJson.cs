@@ -12,11 +12,7 @@ internal static class MonitoringJson
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private static readonly JsonSerializerOptions s_indented = new(s_compact) { WriteIndented = true, NewLine = "\n" };
-
     public static string Compact(JsonObject value) => value.ToJsonString(s_compact);
-
-    public static string Indented(JsonObject value) => value.ToJsonString(s_indented);
 
     public static JsonObject Texts(IEnumerable<KeyValuePair<string, string>> values) =>
         new(values.OrderBy(value => value.Key, StringComparer.Ordinal)

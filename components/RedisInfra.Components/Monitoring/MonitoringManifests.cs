@@ -6,6 +6,12 @@ namespace RedisInfra.Components;
 /// <summary>Creates the objects for the Prometheus operator, as JSON.</summary>
 internal static class MonitoringManifests
 {
+    /// <summary>The label by which the dashboard finds the metrics of a deployment.</summary>
+    public const string DeploymentLabel = "redisinfra_deployment";
+
+    /// <summary>Tells servers from Sentinels, many of whose metrics have the same names.</summary>
+    private const string RoleLabel = "redisinfra_role";
+
     private const string ApiVersion = "monitoring.coreos.com/v1";
 
     /// <param name="owner">The component and the namespace of the object.</param>
@@ -17,25 +23,25 @@ internal static class MonitoringManifests
     public static JsonObject ServiceMonitor(
         MonitoringOwner owner, MetricsSource source, TimeSpan interval, string target)
     {
-        var endpoint = Endpoint(MonitoringDefaults.PortName, interval);
+        List<JsonObject> route = [];
         if (source.Route is not null)
         {
             // Prometheus discovers the pods, so each series has the labels of its pod, but it scrapes the exporter.
             var exporter = $"{owner.Name}-{Exporter.Role}.{owner.Namespace}.svc:{source.Port}";
-            endpoint["path"] = ExporterRoute.Path;
-            endpoint["relabelings"] = new JsonArray(
-                Relabeling(ExporterRoute.PodName, "__param_target", target),
-                Relabeling(ExporterRoute.PodName, "instance", ExporterRoute.PodNamePlaceholder),
-                Relabeling(ExporterRoute.PodName, "__address__", exporter));
+            route.Add(Relabeling("__param_target", target));
+            route.Add(Relabeling("instance", ExporterRoute.PodNamePlaceholder));
+            route.Add(Relabeling("__address__", exporter));
         }
+
+        var endpoint = Endpoint(MonitoringDefaults.PortName, route);
+        if (source.Route is not null)
+            endpoint["path"] = ExporterRoute.Path;
 
         var endpoints = new JsonArray(endpoint);
         if (source.HasAgentMetrics)
         {
-            var agents = Endpoint(MonitoringDefaults.AgentPortName, interval);
-            agents["relabelings"] = new JsonArray(
-                Relabeling(ExporterRoute.PodName, "job", MetricsSource.AgentJobOf(owner.Name)));
-            endpoints.Add(agents);
+            var job = Relabeling("job", MetricsSource.AgentJobOf(owner.Name));
+            endpoints.Add(Endpoint(MonitoringDefaults.AgentPortName, [job]));
         }
 
         var spec = new JsonObject
@@ -45,6 +51,18 @@ internal static class MonitoringManifests
             ["endpoints"] = endpoints,
         };
         return Object("ServiceMonitor", source.NameOf(owner.Name), owner, spec);
+
+        JsonObject Endpoint(string port, IEnumerable<JsonObject> relabelings) => new()
+        {
+            ["port"] = port,
+            ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
+            ["relabelings"] = new JsonArray(
+            [
+                .. relabelings,
+                Relabeling(DeploymentLabel, owner.Deployment),
+                Relabeling(RoleLabel, source.Role.Length == 0 ? "server" : source.Role),
+            ]),
+        };
     }
 
     /// <param name="owner">The component and the namespace of the object.</param>
@@ -63,20 +81,14 @@ internal static class MonitoringManifests
     /// The name of an object in <paramref name="objectNamespace"/>. If this isn't the component's namespace, the name
     /// begins with the component's namespace, because objects of other namespaces may be there too.
     /// </summary>
-    public static string NameIn(string objectNamespace, string componentNamespace, string name) =>
+    private static string NameIn(string objectNamespace, string componentNamespace, string name) =>
         objectNamespace == componentNamespace ? name : $"{componentNamespace}-{name}";
 
-    private static JsonObject Endpoint(string port, TimeSpan interval) => new()
-    {
-        ["port"] = port,
-        ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
-    };
-
-    private static JsonObject Relabeling(string from, string to, string value) => new()
+    private static JsonObject Relabeling(string label, string value) => new()
     {
         ["action"] = "replace",
-        ["sourceLabels"] = new JsonArray(from),
-        ["targetLabel"] = to,
+        ["sourceLabels"] = new JsonArray(ExporterRoute.PodName),
+        ["targetLabel"] = label,
         ["replacement"] = value,
     };
 
@@ -112,10 +124,11 @@ internal static class MonitoringManifests
 
 /// <summary>The component that objects of the Prometheus operator belong to, and their metadata.</summary>
 /// <param name="Name">The name of the component.</param>
+/// <param name="Deployment">The same name, or the pool's name if the component is one of its shards.</param>
 /// <param name="Namespace">The namespace of the component.</param>
 /// <param name="ObjectNamespace">The namespace of the objects.</param>
 /// <param name="Labels">The labels that the caller declared.</param>
 /// <param name="OwnLabels">The labels that the component adds.</param>
 internal sealed record MonitoringOwner(
-    string Name, string Namespace, string ObjectNamespace, IReadOnlyDictionary<string, string> Labels,
-    IReadOnlyDictionary<string, string> OwnLabels);
+    string Name, string Deployment, string Namespace, string ObjectNamespace,
+    IReadOnlyDictionary<string, string> Labels, IReadOnlyDictionary<string, string> OwnLabels);

@@ -14,13 +14,9 @@ internal static class MonitoringRules
             "Monitoring.Resources", "an exporter", MonitoringDefaults.MinMemoryMebibytes, args.Resources,
             violations);
         violations.Check(args.Namespace, value => ValueRules.Namespace("Monitoring.Namespace", value, violations));
-        violations.Check(
-            args.DashboardNamespace, value => ValueRules.Namespace("Monitoring.DashboardNamespace", value, violations));
         violations.RequireWholeSeconds(
             "Monitoring.Interval", args.Interval, MonitoringDefaults.MinInterval, MonitoringDefaults.MaxInterval,
             "Each scrape loads the servers, and alerts need two values in 5 min.");
         violations.Check(args.Labels, labels => ValueRules.Labels("Monitoring.Labels", labels, violations));
-        violations.Check(
-            args.DashboardLabels, labels => ValueRules.Labels("Monitoring.DashboardLabels", labels, violations));
     }
 }

@@ -2,26 +2,20 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Components;
 
-/// <summary>
-/// The metrics, alerts and dashboard panels of a component. Alerts and panels depend on its namespace.
-/// </summary>
+/// <summary>The metrics and alerts of a component.</summary>
 /// <param name="Sources">The pods with metrics.</param>
-/// <param name="Alerts">The alerts, by namespace.</param>
-/// <param name="Panels">The panels, by namespace.</param>
+/// <param name="Alerts">The alerts, by the component's namespace.</param>
 internal sealed record MonitoringSpec(
-    ImmutableArray<MetricsSource> Sources,
-    Func<string, ImmutableArray<AlertRule>> Alerts, Func<string, ImmutableArray<Panel>> Panels)
+    ImmutableArray<MetricsSource> Sources, Func<string, ImmutableArray<AlertRule>> Alerts)
 {
-    /// <summary>The name of the product, for the title of the dashboard.</summary>
-    public string Product { get; init; } = "Redis";
+    /// <summary>The first word in the names of the alerts for volumes and certificates.</summary>
+    public string AlertPrefix { get; init; } = "Redis";
 
     /// <summary>Redis servers, with the route to their exporter.</summary>
     public static MonitoringSpec Servers(string name, MonitoredServers monitored, ExporterRoute route) => new(
         [MetricsSource.Servers(name) with { Route = route, HasAgentMetrics = true }],
-        ns => RedisAlerts.Create(name, ns, monitored).AddRange(MemoryGuardMonitoring.Alerts(name, ns))
-            .AddRange(FailoverMonitoring.Alerts(name, ns, monitored)),
-        ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored)
-            .AddRange(MemoryGuardMonitoring.Panels(name, ns)).AddRange(FailoverMonitoring.Panels(name, ns, monitored)));
+        ns => RedisAlerts.Create(name, ns, monitored).AddRange(MemoryGuardAlerts.Create(name, ns))
+            .AddRange(FailoverAlerts.Create(name, ns, monitored)));
 
     /// <summary>The members of a cluster or a Sentinel set.</summary>
     public static MonitoringSpec Members(
@@ -33,12 +27,11 @@ internal sealed record MonitoringSpec(
             .WithVolumes(MonitoringWatch.DataPvcs(server.Args.Storage, pods));
     }
 
-    /// <summary>Adds the metrics, alerts and panels of other pods of the same component.</summary>
+    /// <summary>Adds the metrics and alerts of other pods of the same component.</summary>
     public MonitoringSpec And(MonitoringSpec other) => this with
     {
         Sources = Sources.AddRange(other.Sources),
         Alerts = ns => Alerts(ns).AddRange(other.Alerts(ns)),
-        Panels = ns => Panels(ns).AddRange(other.Panels(ns)),
     };
 
     /// <summary>Adds the alert for volumes that fill up; nothing if there are no PVCs.</summary>
@@ -49,8 +42,6 @@ internal sealed record MonitoringSpec(
     /// <summary>Adds the alert for a Certificate of cert-manager.</summary>
     public MonitoringSpec WithCertificate(string name) =>
         WithAlert(ns => KubernetesAlerts.Certificate(AlertPrefix, ns, name));
-
-    private string AlertPrefix => Product == "Redis" ? "Redis" : "Zookeeper";
 
     private MonitoringSpec WithAlert(Func<string, AlertRule> alert) =>
         this with { Alerts = ns => Alerts(ns).Add(alert(ns)) };
@@ -82,9 +73,3 @@ internal static class AlertSeverity
     /// <summary>Needs attention today.</summary>
     public const string Warning = "warning";
 }
-
-/// <summary>A panel of a dashboard.</summary>
-/// <param name="Title">The title.</param>
-/// <param name="Unit">The unit, as Grafana names it.</param>
-/// <param name="Queries">The PromQL expressions, each with the legend of its lines.</param>
-internal sealed record Panel(string Title, string Unit, params (string Expression, string Legend)[] Queries);

@@ -8,7 +8,7 @@ using RedisInfra.Model.Monitoring;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares redis_exporter, and the Services, alerts and dashboard for a component's metrics.</summary>
+/// <summary>Declares redis_exporter, and the Services and alerts for a component's metrics.</summary>
 internal static class MonitoringWatch
 {
     /// <summary>The PVCs that a StatefulSet creates for the data of its pods; none for other storage.</summary>
@@ -17,7 +17,7 @@ internal static class MonitoringWatch
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared monitoring; null to declare nothing.</param>
-    /// <param name="watched">The metrics, alerts and panels.</param>
+    /// <param name="watched">The metrics and alerts.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
         ComponentScope scope, RedisMonitoringArgs? args, MonitoringSpec watched, params Resource[] dependsOn)
@@ -37,8 +37,6 @@ internal static class MonitoringWatch
         }
 
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
-        if (args.Dashboard)
-            DeclareDashboard(scope, args, watched);
         var spec = Manifests(scope, args, watched)
             .Apply(manifests => new MonitoringObjectsSpec(scope.Name, manifests, args.Required));
         _ = new MonitoringObjects(
@@ -50,10 +48,11 @@ internal static class MonitoringWatch
     private static Output<ImmutableArray<JsonObject>> Manifests(
         ComponentScope scope, RedisMonitoringArgs args, MonitoringSpec watched)
     {
-        var owner = Output.Tuple(scope.Namespace, NamespaceFor(scope, args.Namespace), args.Labels.ToOutput())
+        var objectNamespace = args.Namespace?.ToOutput() ?? scope.Namespace;
+        var owner = Output.Tuple(scope.Namespace, objectNamespace, args.Labels.ToOutput())
             .Apply(values => new MonitoringOwner(
-                scope.Name, Namespace: values.Item1, ObjectNamespace: values.Item2, Labels: values.Item3,
-                scope.LabelsOf("monitoring")));
+                scope.Name, scope.DeploymentName, Namespace: values.Item1, ObjectNamespace: values.Item2,
+                Labels: values.Item3, scope.LabelsOf("monitoring")));
         var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
         var hasAlerts = args.Alerts && !scope.Args.Stopped;
         return Output.Tuple(owner, targets)
@@ -87,25 +86,4 @@ internal static class MonitoringWatch
                 scope.Meta(source.ServiceOf(scope.Name), source.ServiceLabels), source.Selector, policy: null, ports),
             scope.Child(dependsOn));
     }
-
-    private static void DeclareDashboard(ComponentScope scope, RedisMonitoringArgs args, MonitoringSpec watched)
-    {
-        var dashboardNamespace = NamespaceFor(scope, args.DashboardNamespace);
-        var name = Output.Tuple(dashboardNamespace, scope.Namespace)
-            .Apply(namespaces => MonitoringManifests.NameIn(namespaces.Item1, namespaces.Item2, scope.Name))
-            .Apply(prefix => $"{prefix}-dashboard");
-        var declared = args.DashboardLabels.Apply(known => known.IsEmpty ? known.Add("grafana_dashboard", "1") : known);
-        var labels = InputMap<string>.Merge(declared, Inputs.Map(scope.LabelsOf("dashboard")));
-        // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
-        var files = scope.Namespace.Apply(ns => ImmutableDictionary<string, string>.Empty.Add(
-            $"{Dashboard.ProductTag(watched)}-{ns}-{scope.Name}.json", Dashboard.Render(scope.Name, ns, watched)));
-        _ = new ConfigMap(
-            scope.ChildName("dashboard"),
-            new ConfigMapArgs { Metadata = scope.Meta(name, dashboardNamespace, labels), Data = files },
-            scope.Child());
-    }
-
-    /// <summary>The declared namespace, or else the component's. It is known when all inputs are accepted.</summary>
-    private static Output<string> NamespaceFor(ComponentScope scope, Input<string>? declared) =>
-        declared is null ? scope.Namespace : declared.ToOutput().After(scope.Namespace);
 }

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The monitoring of a component's servers: an exporter, alerts for Prometheus and a dashboard for Grafana.
+/// The monitoring of a component's servers: an exporter, and a ServiceMonitor and alerts for Prometheus.
 /// If the Prometheus operator isn't installed, previews warn about it, and everything else is created.
 /// </summary>
 public sealed class RedisMonitoringArgs : ResourceArgs
@@ -40,21 +40,6 @@ public sealed class RedisMonitoringArgs : ResourceArgs
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Live)]
     public bool Alerts { get; set; } = true;
-
-    /// <summary>Whether a Grafana dashboard is created, as a ConfigMap for Grafana's sidecar.</summary>
-    /// <value>true unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public bool Dashboard { get; set; } = true;
-
-    /// <summary>The namespace of the dashboard's ConfigMap. It must exist.</summary>
-    /// <value>A DNS label; the component's namespace unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public Input<string>? DashboardNamespace { get; set; }
-
-    /// <summary>Labels of the dashboard's ConfigMap, by which Grafana's sidecar finds it.</summary>
-    /// <value>grafana_dashboard: "1" unless set.</value>
-    [OnChange(ChangeKind.Live)]
-    public InputMap<string> DashboardLabels { get; set; } = new();
 
     /// <summary>Whether the deployment is refused if the Prometheus operator isn't installed.</summary>
     /// <value>false unless set: everything that doesn't need the operator is created.</value>

@@ -20,7 +20,6 @@ internal static class SentinelMonitoring
         var needed = Math.Max(scope.Args.EffectiveQuorum, scope.Args.Majority);
         return new MonitoringSpec(
             [source],
-            ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), needed),
-            ns => SentinelPanels.Create(source.Series(scope.Name, ns)));
+            ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), needed));
     }
 }

@@ -64,7 +64,7 @@ public abstract class RedisComponentArgs : RedisInfraArgs
     [OnChange(ChangeKind.Live)]
     public string? SystemUsersRevision { get; set; }
 
-    /// <summary>Metrics, alerts and a dashboard.</summary>
+    /// <summary>Metrics and alerts for Prometheus.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisMonitoringArgs? Monitoring { get; set; }

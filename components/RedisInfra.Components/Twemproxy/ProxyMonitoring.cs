@@ -37,7 +37,6 @@ internal static class ProxyMonitoring
         return new MonitoringSpec(
             [source],
             ns => TwemproxyAlerts.Create(
-                scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Proxy.Replicas, ejects),
-            ns => TwemproxyPanels.Create(source.Series(scope.Name, ns)));
+                scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Proxy.Replicas, ejects));
     }
 }

@@ -39,7 +39,7 @@ public sealed class TwemproxyDeploymentArgs : RedisInfraArgs
     /// <value>ClusterIP unless set.</value>
     public RedisServiceArgs Service { get; set; } = new();
 
-    /// <summary>Metrics, alerts and a dashboard of the proxies.</summary>
+    /// <summary>Metrics and alerts of the proxies.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisMonitoringArgs? Monitoring { get; set; }

@@ -88,7 +88,7 @@ public sealed class ZookeeperEnsembleArgs : RedisInfraArgs
     public bool Metrics { get; set; }
 
     /// <summary>
-    /// Alerts and a dashboard. ZooKeeper serves its own metrics, so no exporter runs, and the exporter's image and
+    /// Alerts for Prometheus. ZooKeeper serves its own metrics, so no exporter runs, and the exporter's image and
     /// resources are ignored.
     /// </summary>
     /// <value>None unless set. It also enables <see cref="Metrics"/>.</value>

@@ -66,10 +66,9 @@ internal static class ZookeeperServices
         var source = new MetricsSource("", scope.Selector, ZookeeperDefaults.MetricsPort);
         var watched = new MonitoringSpec(
             [source],
-            ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Servers),
-            ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)))
+            ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Servers))
         {
-            Product = "ZooKeeper",
+            AlertPrefix = "Zookeeper",
         };
         if (scope.Args.Storage is RedisStorage.Claims || scope.LogStorage is RedisStorage.Claims)
             watched = watched.WithVolumes([$"(data|log)-{scope.Name}-[0-9]+"]);

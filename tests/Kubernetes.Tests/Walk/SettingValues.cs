@@ -101,7 +101,7 @@ internal static class SettingValues
         ("proxy.mbufBytes", ["8192"]),
         ("monitoring", ["{}"]),
         ("monitoring.interval", ["10s"]),
-        ("monitoring.*amespace", ["$NAMESPACE"]),
+        ("monitoring.namespace", ["$NAMESPACE"]),
     ];
 
     private static readonly (string Pattern, string[] Values)[] s_pods =

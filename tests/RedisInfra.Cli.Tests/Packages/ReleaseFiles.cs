@@ -11,6 +11,8 @@ public sealed class ReleaseFiles : IAsyncLifetime
 
     public string Programs => Path.Combine(_folder, "programs");
 
+    public string Dashboard => Path.Combine(_folder, "grafana-dashboard.json");
+
     public async Task InitializeAsync()
     {
         // It compiles everything once for each platform, while other tests run. The analyzers have run in the build.

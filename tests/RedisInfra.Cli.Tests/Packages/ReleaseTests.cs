@@ -59,6 +59,9 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     public void Tool_Always_HasNoPackageForWindows() =>
         Assert.Empty(Directory.EnumerateFiles(release.Packages, "RedisInfra.Cli.win*"));
 
+    [Fact]
+    public void Dashboard_Always_IsInTheRelease() => Assert.True(File.Exists(release.Dashboard));
+
     /// <summary>It prints its port, and ends because no engine is at that address.</summary>
     [Fact]
     public async Task Provider_IsOneFileThatNeedsNoDotNet()

@@ -19,9 +19,6 @@ public sealed class ArgsTests
         ["Labels"] = args => args.Labels = new() { ["release"] = "prometheus" },
         ["Interval"] = args => args.Interval = TimeSpan.FromSeconds(15),
         ["Alerts"] = args => args.Alerts = false,
-        ["Dashboard"] = args => args.Dashboard = false,
-        ["DashboardNamespace"] = args => args.DashboardNamespace = "grafana",
-        ["DashboardLabels"] = args => args.DashboardLabels = new() { ["dashboards"] = "yes" },
         ["Required"] = args => args.Required = true,
     };
 

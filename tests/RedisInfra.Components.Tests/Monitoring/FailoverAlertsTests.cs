@@ -11,7 +11,7 @@ public class FailoverAlertsTests
 
     [Fact]
     public void Alerts_WithoutReplicas_AreNone() =>
-        Assert.Empty(FailoverMonitoring.Alerts("a", "prod", s_cluster with { HasReplicas = false }));
+        Assert.Empty(FailoverAlerts.Create("a", "prod", s_cluster with { HasReplicas = false }));
 
     /// <summary>Each pod has one value a minute, in promtool's notation, where "_" is a missing value.</summary>
     [ProgramTheory(Promtool.Program)]
@@ -27,7 +27,7 @@ public class FailoverAlertsTests
     public Task Alert_ForTheTimesOfFailovers_FiresAsOftenAsExpected(
         string name, int minute, int expected, params string[] pods)
     {
-        var alert = FailoverMonitoring.Alerts("a", "prod", s_cluster).Single(rule => rule.Name == name);
+        var alert = FailoverAlerts.Create("a", "prod", s_cluster).Single(rule => rule.Name == name);
 
         var series = pods.Select(pod => pod.Split('=')).Select(pod => new
         {

@@ -34,13 +34,11 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task Declare_WithoutAlertsAndDashboard_LeavesThemOut()
+    public async Task Declare_WithoutAlerts_LeavesThemOut()
     {
-        var run = await ClusterRun.OfAsync(
-            () => Declare("cluster", new RedisMonitoringArgs { Alerts = false, Dashboard = false }));
+        var run = await ClusterRun.OfAsync(() => Declare("cluster", new RedisMonitoringArgs { Alerts = false }));
 
         Assert.Equal("ServiceMonitor", (string)Assert.Single(ObjectsOf(run))["kind"]!);
-        Assert.DoesNotContain(run.Mocks.Requests, request => request.Name == "cache-dashboard");
     }
 
     [Fact]
@@ -53,10 +51,8 @@ public sealed class MonitoringTests
                 Image = "redis_exporter",
                 Resources = { Memory = "1Mi" },
                 Namespace = "Over There",
-                DashboardNamespace = "",
                 Interval = TimeSpan.FromMinutes(10),
                 Labels = { ["release"] = "-" },
-                DashboardLabels = new() { ["a b"] = "1" },
             },
             found);
 

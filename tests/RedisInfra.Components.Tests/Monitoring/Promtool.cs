@@ -14,7 +14,7 @@ internal static class Promtool
     {
         var none = new Dictionary<string, string>();
         var rule = MonitoringManifests.PrometheusRule(
-            new MonitoringOwner("cache", "prod", "prod", none, none), alerts);
+            new MonitoringOwner("cache", "cache", "prod", "prod", none, none), alerts);
         var groups = rule["spec"]!["groups"]!.AsArray();
         Assert.All(groups[0]!["rules"]!.AsArray(), alert => Assert.Matches("^[0-9]+m$", (string)alert!["for"]!));
         return RunAsync("check", rule["spec"]!.ToJsonString());

@@ -87,8 +87,6 @@ internal static class Variants
             Namespace = "watching",
             Labels = { ["release"] = "prometheus" },
             Interval = TimeSpan.FromSeconds(15),
-            DashboardNamespace = "grafana",
-            DashboardLabels = new() { ["dashboards"] = "yes" },
             Required = true,
         },
     };

@@ -19,7 +19,7 @@ internal static class Features
         new("takeover", "taking over an existing Redis", ["Takeover"]),
         new("versions", "versions of Redis and Valkey, modules, and client libraries",
             ["Versions", "Client", "Clients", "Connection", "Documents", "Info", "Resp"]),
-        new("monitoring", "exporters, alerts and dashboards", ["Monitoring"]),
+        new("monitoring", "exporters, alerts and the dashboard", ["Monitoring"]),
         new("storage", "volumes, data folders and persistence, and standalone servers",
             ["Storage", "Files", "Lifecycle", "Persistence", "Standalone"]),
         new("changes", "restarts in order, checks of the data, drift, and costs",

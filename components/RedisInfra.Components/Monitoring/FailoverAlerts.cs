@@ -3,13 +3,13 @@ using RedisInfra.Contract.Events;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The alerts and the dashboard panel for failovers. The alerts use the time of a pod's last failover. The increase of
-/// a counter would miss a failover that happens before Prometheus has first read the pod.
+/// The alerts for failovers. They use the time of a pod's last failover, because the increase of a counter would miss a
+/// failover that happens before Prometheus has first read the pod.
 /// </summary>
-internal static class FailoverMonitoring
+internal static class FailoverAlerts
 {
     /// <summary>The alerts; none for servers without replicas.</summary>
-    public static IEnumerable<AlertRule> Alerts(string name, string ns, MonitoredServers monitored)
+    public static IEnumerable<AlertRule> Create(string name, string ns, MonitoredServers monitored)
     {
         if (!monitored.HasReplicas)
             yield break;
@@ -32,18 +32,5 @@ internal static class FailoverMonitoring
             "{{ $labels.shard }} has had {{ $value }} failovers within an hour",
             "Each failover can lose writes. redisinfra events shows the causes. Look for containers that were "
                 + "OOMKilled, for slow commands, and for an unreliable node or network.");
-    }
-
-    /// <summary>The panels; none for servers without replicas.</summary>
-    public static IEnumerable<Panel> Panels(string name, string ns, MonitoredServers monitored)
-    {
-        if (!monitored.HasReplicas)
-            yield break;
-
-        var series = MetricsSource.AgentSeries(name, ns);
-        yield return new(
-            "Promotions in 5 minutes", "short",
-            ($"round(sum(increase({AgentMetrics.Failovers}{series}[5m])))", "failovers"),
-            ($"round(sum(increase({AgentMetrics.Switchovers}{series}[5m])))", "switchovers"));
     }
 }

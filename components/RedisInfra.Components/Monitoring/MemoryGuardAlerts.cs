@@ -2,13 +2,13 @@ using RedisInfra.Contract.Memory;
 
 namespace RedisInfra.Components;
 
-/// <summary>The alerts and dashboard panels for the memory guard. A server without the guard has no metrics.</summary>
-internal static class MemoryGuardMonitoring
+/// <summary>The alerts for the memory guard. A server without the guard has no metrics.</summary>
+internal static class MemoryGuardAlerts
 {
     private const string Advice =
         "Increase resources.memory, lower maxMemoryPercent, or add shards. redisinfra status shows what the guard did.";
 
-    public static IEnumerable<AlertRule> Alerts(string name, string ns)
+    public static IEnumerable<AlertRule> Create(string name, string ns)
     {
         var series = MetricsSource.AgentSeries(name, ns);
         yield return new(
@@ -19,17 +19,5 @@ internal static class MemoryGuardMonitoring
             "RedisSavesGivenUp", $"increase({GuardMetrics.SavesGivenUp}{series}[15m]) > 2", "0m", AlertSeverity.Warning,
             "The memory guard of pod {{ $labels.pod }} gives up saves again and again",
             $"Snapshots, rewrites of the AOF, syncs and backups are late. {Advice}");
-    }
-
-    public static IEnumerable<Panel> Panels(string name, string ns)
-    {
-        var series = MetricsSource.AgentSeries(name, ns);
-        yield return new(
-            "Memory of the container", "bytes", ($"{GuardMetrics.Used}{series}", "{{pod}}"),
-            ($"max({GuardMetrics.Threshold}{series})", "threshold of the memory guard"),
-            ($"max({GuardMetrics.Limit}{series})", "limit"));
-        yield return new(
-            "Time in which writers are slowed", "percentunit",
-            ($"rate({GuardMetrics.SlowedSeconds}{series}[5m])", "{{pod}}"));
     }
 }
