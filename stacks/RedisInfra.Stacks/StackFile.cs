@@ -116,6 +116,13 @@ internal sealed class StackFile
                 ArgumentErrors.Conflict, group.PathOf(key), "This key has no effect.", cause, "Remove it.");
         }
 
+        var monitoring = reader.Group("monitoring");
+        if (args.GetType().GetProperty("Monitoring")?.GetValue(args) is RedisMonitoringArgs { Alerts: false })
+        {
+            Refuse(monitoring, "disabledAlerts", "All alerts are turned off.");
+            Refuse(monitoring, "alertLabels", "All alerts are turned off.");
+        }
+
         if (args is RedisStandaloneArgs)
         {
             Refuse(reader.Group("placement"), "spread", "There is only one server.");
@@ -125,7 +132,6 @@ internal sealed class StackFile
 
         if (args is not ZookeeperEnsembleArgs ensemble)
             return;
-        var monitoring = reader.Group("monitoring");
         Refuse(monitoring, "image", "ZooKeeper needs no exporter.");
         Refuse(monitoring, "resources", "ZooKeeper needs no exporter.");
         if (ensemble is { Monitoring: not null, Metrics: false })

@@ -40,6 +40,17 @@ public sealed class MonitoringTests
     }
 
     [Fact]
+    public async Task Read_SettingsOfAlerts_AreTaken()
+    {
+        var args = (await Args("""
+            { "a": { "monitoring": { "disabledAlerts": ["RedisFailover"], "alertLabels": { "team": "shop" } } } }
+            """))!;
+
+        Assert.Equal(["RedisFailover"], args.DisabledAlerts);
+        Assert.Equal("team=shop", await Inputs.KnownAsync<string>(Inputs.Text(args.AlertLabels)));
+    }
+
+    [Fact]
     public async Task Read_SitesImage_IsTaken()
     {
         var args = await Args("""{ "a": { "monitoring": {} } }""", """{ "redisExporter": "registry.example/e:1" }""");

@@ -14,21 +14,21 @@ internal static class BackupAlerts
     {
         var test = BackupLayout.TestOf(name);
         var hold = BackupLayout.HoldCheckOf(name);
-        return
+        AlertRule[] rules =
         [
             new(
-                "RedisBackupOverdue", Overdue(name, args.Schedule), "5m", AlertSeverity.Critical,
+                "RedisBackupOverdue", Overdue(name, args.Schedule), "5m", AlertSeverity.Warning,
                 $"{name} hasn't succeeded for two of its intervals, or its schedule starts no Jobs",
                 "Data since the last backup can't be restored. redisinfra backup run tries now, and says why it "
                     + "fails."),
             new(
                 "RedisKeysDropped", $"{LastJobFailed(ns, hold)} or {LastScheduleFailed(ns, hold)}", "10m",
-                AlertSeverity.Critical, $"Keys have disappeared between two backups of {name}",
+                AlertSeverity.Warning, $"Keys have disappeared between two backups of {name}",
                 "The last backup before the drop is held until it is released. redisinfra status says what is gone. "
                     + "This alert also fires if the target can't be read."),
             new(
                 "RedisRestoreTestFailed", LastJobFailed(ns, test), "0m",
-                AlertSeverity.Critical, $"The last test restore of {name} has failed",
+                AlertSeverity.Warning, $"The last test restore of {name} has failed",
                 "That backup may not be restorable. redisinfra status says why, and redisinfra backup list shows which "
                     + "backups have passed."),
             new(
@@ -46,6 +46,9 @@ internal static class BackupAlerts
                 "No other alert about backups can fire. Either the CronJob was deleted, or kube-state-metrics is "
                     + "missing."),
         ];
+
+        // Without this label, Alertmanager would take the alerts of two pools for one.
+        return rules.Select(rule => rule with { Labels = rule.Labels.Add("backup", name) });
 
         // A Job that is started by hand counts as a success, so the schedule itself is watched, too. It gets one more
         // interval, because a long Job delays the next one.

@@ -45,7 +45,7 @@ public sealed class RedisCluster : RedisComponent
         var lastStep = takeover.DeclareImport(serving)[0];
         backups?.DeclareCronJobs();
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
-        var monitored = MonitoringSpec.Members(scope, args, pods, isCluster: true);
+        var monitored = MonitoringSpec.Members(scope, args, pods, masters: args.Shards, isCluster: true);
         MonitoringWatch.Declare(scope, args.Monitoring, monitored, members.Rollout);
 
         SetOutputs(scope, users, external, lastStep);

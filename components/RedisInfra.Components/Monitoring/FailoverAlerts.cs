@@ -28,7 +28,7 @@ internal static class FailoverAlerts
         // A node that fails causes one failover in each of many shards, and that is no repetition.
         var withShard = $"label_replace({inLastHour}, \"shard\", \"$1\", \"pod\", \"(.+)-[0-9]+\")";
         yield return new(
-            "RedisFailsOverOften", $"count by (namespace, shard) ({withShard}) >= 3", "0m", AlertSeverity.Critical,
+            "RedisFailsOverOften", $"count by (namespace, shard) ({withShard}) >= 3", "0m", AlertSeverity.Warning,
             "{{ $labels.shard }} has had {{ $value }} failovers within an hour",
             "Each failover can lose writes. redisinfra events shows the causes. Look for containers that were "
                 + "OOMKilled, for slow commands, and for an unreliable node or network.");

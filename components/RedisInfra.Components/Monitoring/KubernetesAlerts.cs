@@ -1,6 +1,6 @@
 namespace RedisInfra.Components;
 
-/// <summary>The alerts for volumes and certificates. Their metrics come from the kubelets and cert-manager.</summary>
+/// <summary>The alerts whose metrics come from the kubelets, kube-state-metrics and cert-manager.</summary>
 internal static class KubernetesAlerts
 {
     /// <param name="product">The beginning of the alert's name.</param>
@@ -18,6 +18,16 @@ internal static class KubernetesAlerts
             "Only {{ $value | humanizePercentage }} of the PVC {{ $labels.persistentvolumeclaim }} is free",
             "A server with a full volume refuses writes. Increase the size below storage, and run redisinfra up.");
     }
+
+    /// <summary>The alert for the HAProxy pods of a Sentinel set, which Prometheus doesn't scrape.</summary>
+    /// <param name="ns">The namespace of the component.</param>
+    /// <param name="deployment">The name of their Deployment.</param>
+    public static AlertRule Proxies(string ns, string deployment) => new(
+        "RedisProxiesDown",
+        $"kube_deployment_status_replicas_available{{namespace=\"{ns}\",deployment=\"{deployment}\"}} == 0", "2m",
+        AlertSeverity.Critical, $"No pod of {deployment} is ready",
+        $"Only clients that ask the Sentinels reach the master. Look at kubectl -n {ns} describe deployment "
+            + $"{deployment}.");
 
     /// <summary>cert-manager renews a certificate when its last third begins, so this alert means a failure.</summary>
     /// <param name="product">The beginning of the alert's name.</param>

@@ -30,6 +30,9 @@ internal sealed record MetricsSource(string Role, Dictionary<string, string> Sel
     /// <summary>The PromQL selector of the agents' metrics.</summary>
     public static string AgentSeries(string component, string ns) => SeriesOf(AgentJobOf(component), ns);
 
+    /// <summary>A PromQL selector with one more matcher, such as <c>role="master"</c>.</summary>
+    public static string Narrow(string series, string matcher) => $"{series[..^1]},{matcher}}}";
+
     /// <summary>The name of the ServiceMonitor.</summary>
     public string NameOf(string component) => Role.Length == 0 ? component : $"{component}-{Role}";
 

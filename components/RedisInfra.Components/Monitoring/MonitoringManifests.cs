@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 /// <summary>Creates the objects for the Prometheus operator, as JSON.</summary>
 internal static class MonitoringManifests
 {
-    /// <summary>The label by which the dashboard finds the metrics of a deployment.</summary>
+    /// <summary>The label with the deployment's name, which all of its metrics and alerts have.</summary>
     public const string DeploymentLabel = "redisinfra_deployment";
 
     /// <summary>Tells servers from Sentinels, many of whose metrics have the same names.</summary>
@@ -72,7 +72,7 @@ internal static class MonitoringManifests
         var group = new JsonObject
         {
             ["name"] = $"redisinfra.{owner.Namespace}.{owner.Name}",
-            ["rules"] = new JsonArray([.. rules.Select(Rule)]),
+            ["rules"] = new JsonArray([.. rules.Select(rule => Rule(owner, rule))]),
         };
         return Object("PrometheusRule", owner.Name, owner, new JsonObject { ["groups"] = new JsonArray(group) });
     }
@@ -92,14 +92,28 @@ internal static class MonitoringManifests
         ["replacement"] = value,
     };
 
-    private static JsonNode Rule(AlertRule rule) => new JsonObject
+    private static JsonNode Rule(MonitoringOwner owner, AlertRule rule)
     {
-        ["alert"] = rule.Name,
-        ["expr"] = rule.Expression,
-        ["for"] = rule.For,
-        ["labels"] = new JsonObject { ["severity"] = rule.Severity },
-        ["annotations"] = new JsonObject { ["summary"] = rule.Summary, ["description"] = rule.Description },
-    };
+        // An expression that counts pods, or that finds no metrics, has lost the labels by which alerts are routed.
+        var labels = rule.Labels.Add("severity", rule.Severity).Add("namespace", owner.Namespace)
+            .Add(DeploymentLabel, owner.Deployment);
+
+        // Receivers turn runbook_url into a link, so it must not be a path.
+        var runbookKey = rule.Runbook.Contains("://", StringComparison.Ordinal) ? "runbook_url" : "runbook";
+        return new JsonObject
+        {
+            ["alert"] = rule.Name,
+            ["expr"] = rule.Expression,
+            ["for"] = rule.For,
+            ["labels"] = MonitoringJson.Texts(labels),
+            ["annotations"] = new JsonObject
+            {
+                ["summary"] = rule.Summary,
+                ["description"] = rule.Description,
+                [runbookKey] = rule.Runbook,
+            },
+        };
+    }
 
     private static JsonObject Object(string kind, string name, MonitoringOwner owner, JsonObject spec)
     {

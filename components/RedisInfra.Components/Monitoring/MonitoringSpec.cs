@@ -14,15 +14,20 @@ internal sealed record MonitoringSpec(
     /// <summary>Redis servers, with the route to their exporter.</summary>
     public static MonitoringSpec Servers(string name, MonitoredServers monitored, ExporterRoute route) => new(
         [MetricsSource.Servers(name) with { Route = route, HasAgentMetrics = true }],
-        ns => RedisAlerts.Create(name, ns, monitored).AddRange(MemoryGuardAlerts.Create(name, ns))
-            .AddRange(FailoverAlerts.Create(name, ns, monitored)));
+        ns =>
+        [
+            .. OutageAlerts.Create(name, ns, monitored),
+            .. RedisAlerts.Create(name, ns, monitored),
+            .. MemoryGuardAlerts.Create(name, ns),
+            .. FailoverAlerts.Create(name, ns, monitored),
+        ]);
 
     /// <summary>The members of a cluster or a Sentinel set.</summary>
     public static MonitoringSpec Members(
-        RedisScope scope, IRedisServer server, IReadOnlyList<string> pods, bool isCluster)
+        RedisScope scope, IRedisServer server, IReadOnlyList<string> pods, int masters, bool isCluster)
     {
         var monitored = new MonitoredServers(
-            pods.Count, isCluster, server.HasReplicas, IsPersistent: !server.Args.Persistence.IsNone);
+            pods.Count, masters, isCluster, IsPersistent: !server.Args.Persistence.IsNone);
         return Servers(scope.Name, monitored, Exporter.Route(scope, pods, scope.Domain))
             .WithVolumes(MonitoringWatch.DataPvcs(server.Args.Storage, pods));
     }
@@ -43,33 +48,16 @@ internal sealed record MonitoringSpec(
     public MonitoringSpec WithCertificate(string name) =>
         WithAlert(ns => KubernetesAlerts.Certificate(AlertPrefix, ns, name));
 
-    private MonitoringSpec WithAlert(Func<string, AlertRule> alert) =>
+    public MonitoringSpec WithAlert(Func<string, AlertRule> alert) =>
         this with { Alerts = ns => Alerts(ns).Add(alert(ns)) };
 }
 
 /// <summary>The properties of Redis servers that decide which alerts they get.</summary>
 /// <param name="Members">The declared number of servers.</param>
+/// <param name="Masters">How many of them are masters.</param>
 /// <param name="IsCluster">Whether they form a Redis Cluster.</param>
-/// <param name="HasReplicas">Whether masters have replicas.</param>
 /// <param name="IsPersistent">Whether the servers write their data to a volume.</param>
-internal sealed record MonitoredServers(int Members, bool IsCluster, bool HasReplicas, bool IsPersistent);
-
-/// <summary>An alert of Prometheus.</summary>
-/// <param name="Name">The name of the alert.</param>
-/// <param name="Expression">A PromQL expression that returns a result if something is wrong.</param>
-/// <param name="For">The time for which the result must exist.</param>
-/// <param name="Severity">A value of <see cref="AlertSeverity"/>.</param>
-/// <param name="Summary">The problem in one line.</param>
-/// <param name="Description">The explanation, and what to do.</param>
-internal sealed record AlertRule(
-    string Name, string Expression, string For, string Severity, string Summary, string Description);
-
-/// <summary>The severity of an alert.</summary>
-internal static class AlertSeverity
+internal sealed record MonitoredServers(int Members, int Masters, bool IsCluster, bool IsPersistent)
 {
-    /// <summary>Clients are affected, or will be soon.</summary>
-    public const string Critical = "critical";
-
-    /// <summary>Needs attention today.</summary>
-    public const string Warning = "warning";
+    public bool HasReplicas => Members > Masters;
 }

@@ -54,21 +54,26 @@ internal static class MonitoringWatch
                 scope.Name, scope.DeploymentName, Namespace: values.Item1, ObjectNamespace: values.Item2,
                 Labels: values.Item3, scope.LabelsOf("monitoring")));
         var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
-        var hasAlerts = args.Alerts && !scope.Args.Stopped;
-        return Output.Tuple(owner, targets)
-            .Apply(values => Manifests(values.Item1, watched, hasAlerts, args.Interval, values.Item2));
+        var monitors = Output.Tuple(owner, targets).Apply(values => watched.Sources.Zip(
+            values.Item2,
+            (source, target) => MonitoringManifests.ServiceMonitor(values.Item1, source, args.Interval, target))
+            .ToImmutableArray());
+        if (!args.Alerts || scope.Args.Stopped)
+            return monitors;
+
+        var rule = Output.Tuple(owner, args.AlertLabels.ToOutput())
+            .Apply(values => PrometheusRule(values.Item1, watched, args.DisabledAlerts, labels: values.Item2));
+        return Output.Tuple(monitors, rule).Apply(values => values.Item1.Add(values.Item2));
     }
 
-    private static ImmutableArray<JsonObject> Manifests(
-        MonitoringOwner owner, MonitoringSpec watched, bool hasAlerts, TimeSpan interval,
-        ImmutableArray<string> targets)
+    private static JsonObject PrometheusRule(
+        MonitoringOwner owner, MonitoringSpec watched, List<string> disabled,
+        ImmutableDictionary<string, string> labels)
     {
-        var objects = watched.Sources
-            .Zip(targets, (source, target) => MonitoringManifests.ServiceMonitor(owner, source, interval, target))
-            .ToList();
-        if (hasAlerts)
-            objects.Add(MonitoringManifests.PrometheusRule(owner, watched.Alerts(owner.Namespace)));
-        return [.. objects];
+        var rules = watched.Alerts(owner.Namespace)
+            .Where(rule => !disabled.Contains(rule.Name))
+            .Select(rule => rule with { Labels = rule.Labels.AddRange(labels) });
+        return MonitoringManifests.PrometheusRule(owner, rules);
     }
 
     /// <summary>

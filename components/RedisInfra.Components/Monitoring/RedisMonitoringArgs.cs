@@ -41,6 +41,16 @@ public sealed class RedisMonitoringArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public bool Alerts { get; set; } = true;
 
+    /// <summary>Alerts that aren't created. An alert that this deployment doesn't have anyway is ignored.</summary>
+    /// <value>Names such as RedisFailover; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public List<string> DisabledAlerts { get; set; } = [];
+
+    /// <summary>Labels that each alert gets, so that Alertmanager can route it.</summary>
+    /// <value>Labels of Prometheus, such as team: shop; none unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public InputMap<string> AlertLabels { get; set; } = new();
+
     /// <summary>Whether the deployment is refused if the Prometheus operator isn't installed.</summary>
     /// <value>false unless set: everything that doesn't need the operator is created.</value>
     [OnChange(ChangeKind.Live)]

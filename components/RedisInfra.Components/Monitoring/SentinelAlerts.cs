@@ -11,34 +11,45 @@ internal static class SentinelAlerts
     /// <param name="name">The name of the component.</param>
     /// <param name="ns">The namespace of the component.</param>
     /// <param name="series">The PromQL selector of the Sentinels' metrics.</param>
-    /// <param name="needed">The number of Sentinels that a failover needs: the quorum or a majority, whichever is
-    /// larger.</param>
-    public static ImmutableArray<AlertRule> Create(string name, string ns, string series, int needed) =>
+    /// <param name="declared">The declared number of Sentinels.</param>
+    /// <param name="needed">The number of Sentinels that a failover needs.</param>
+    public static ImmutableArray<AlertRule> Create(string name, string ns, string series, int declared, int needed) =>
+        [.. Sentinels(name, ns, series, declared, needed), .. Master(name, ns, series)];
+
+    private static IEnumerable<AlertRule> Sentinels(string name, string ns, string series, int declared, int needed) =>
     [
         new(
-            "RedisSentinelDown", $"redis_up{series} == 0", "1m", AlertSeverity.Warning,
-            $"The Sentinel in pod {Pod} doesn't answer",
-            "The other Sentinels continue without it. It waits for a master to monitor, or hangs. Look at kubectl "
-                + $"-n {ns} logs {Pod} -c sentinel."),
+            "RedisSentinelDown", $"redis_up{series} == 0 or count by (job) (up{series}) < {declared}", "5m",
+            AlertSeverity.Warning,
+            $"A Sentinel of {name} is missing or doesn't answer",
+            $"The other Sentinels continue without it. redisinfra status -n {ns} names the pod and the cause."),
         new(
             "RedisSentinelNotScraped", $"up{series} == 0", "5m", AlertSeverity.Warning,
             $"The exporter of the Sentinel {Pod} can't be reached",
             $"There are no metrics of this Sentinel. Look at kubectl -n {ns} describe deployment {name}-exporter: its "
                 + "pod may be failing, or metricsClients may not name Prometheus."),
         new(
-            "RedisSentinelMasterDown", $"redis_sentinel_master_status{series} == 0", "1m", AlertSeverity.Critical,
-            $"The Sentinel in pod {Pod} doesn't reach the master of {name}",
-            "If the other Sentinels don't reach it either, writes fail and no replica has taken over. Look at "
-                + $"kubectl -n {ns} get pods -l app.kubernetes.io/instance={name} and at redisinfra status. The "
-                + "Sentinel's log shows why there was no failover."),
-        new(
             "RedisSentinelTooFew", $"redis_sentinel_master_ok_sentinels{series} < {needed}", "1m",
-            AlertSeverity.Critical,
+            AlertSeverity.Warning,
             $"The Sentinel in pod {Pod} sees {{{{ $value }}}} Sentinels of {name} including itself, but needs {needed}",
             "If the master fails now, there is no failover. Make sure that the Sentinels' pods run: kubectl "
                 + $"-n {ns} get pods -l app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance={name}."),
+    ];
+
+    private static IEnumerable<AlertRule> Master(string name, string ns, string series) =>
+    [
+        // If the master itself is down, RedisDown pages.
         new(
-            "RedisSentinelsDisagree", $"count(count by (master_address) (redis_sentinel_master_status{series})) > 1",
+            "RedisSentinelMasterDown",
+            $"count by (job) ({OutageAlerts.ServingMasters(MetricsSource.Servers(name).Series(name, ns))}) "
+                + $"unless on () redis_sentinel_master_status{series} == 1",
+            "2m", AlertSeverity.Critical,
+            $"No Sentinel of {name} reaches the master",
+            "The master runs, but clients can't find it, and it can't fail over. The Sentinels are down, are cut off, "
+                + $"or monitor another server. redisinfra status -n {ns} names the cause."),
+        new(
+            "RedisSentinelsDisagree",
+            $"count by (job) (count by (job, master_address) (redis_sentinel_master_status{series})) > 1",
             "5m", AlertSeverity.Critical,
             $"The Sentinels of {name} monitor different masters",
             "Clients may write to different servers. A Sentinel was disconnected, or monitors an old master. "

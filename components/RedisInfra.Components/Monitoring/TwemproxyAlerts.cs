@@ -24,10 +24,10 @@ internal static class TwemproxyAlerts
     private static IEnumerable<AlertRule> Proxies(string name, string ns, string series, int proxies) =>
     [
         new(
-            "TwemproxyDown", $"nutcracker_up{series} == 0", "1m", AlertSeverity.Critical,
-            $"nutcracker in pod {Pod} doesn't answer",
-            "It has stopped, or it may not serve any pool yet because it waits for the shards. Look at kubectl "
-                + $"-n {ns} logs {Pod} -c nutcracker."),
+            "TwemproxyDown", $"absent(nutcracker_up{series} == 1)", "2m", AlertSeverity.Critical,
+            $"No proxy of {name} is working",
+            $"The proxies are down, or wait for the shards. redisinfra status -n {ns} names the cause. If it is ok, "
+                + "Prometheus can't read their metrics."),
         new(
             "TwemproxyNotScraped", $"up{series} == 0", "5m", AlertSeverity.Warning,
             $"The agent of the proxy {Pod} can't be reached",
@@ -35,7 +35,7 @@ internal static class TwemproxyAlerts
                 + "it may be failing, or metricsClients may not name Prometheus."),
         new(
             "TwemproxyProxiesMissing", $"(count(nutcracker_up{series} == 1) or vector(0)) < {proxies}", "5m",
-            AlertSeverity.Critical,
+            AlertSeverity.Warning,
             $"{name} has fewer than {proxies} working proxies",
             $"Look at kubectl -n {ns} get pods -l app.kubernetes.io/name=twemproxy,app.kubernetes.io/instance={name}: "
                 + "pending pods wait for a node, and the logs of restarting pods show the reason. If all pods are "
@@ -61,7 +61,7 @@ internal static class TwemproxyAlerts
                 + $"(kubectl -n {ns} get pods): it may be down, loading data, or busy with a long command (SLOWLOG "
                 + "GET). Its log shows whether replies have exceeded its output buffer limits."),
         new(
-            "TwemproxyRequestsFail", $"rate(nutcracker_forward_error_total{series}[5m]) > 0", "2m",
+            "TwemproxyRequestsFail", AlertRule.IsRising($"nutcracker_forward_error_total{series}"), "3m",
             AlertSeverity.Critical,
             $"The proxy {Pod} answers requests to {Pool} with errors",
             "It can't forward them because the shard with their keys is unavailable. The panel \"Errors by shard\" of "
@@ -70,7 +70,7 @@ internal static class TwemproxyAlerts
 
     private static AlertRule Ejection(string ns, string series) => new(
         "TwemproxyShardLeftOut", $"increase(nutcracker_server_ejects_total{series}[5m]) > 0", "0m",
-        AlertSeverity.Critical,
+        AlertSeverity.Warning,
         $"The proxy {Pod} has ejected a shard of {Pool}",
         "Requests for its keys go to other shards, which don't have them, and clients can't find what they write there "
             + $"after the shard returns. Look at the shards (kubectl -n {ns} get pods). Without ejection, such "

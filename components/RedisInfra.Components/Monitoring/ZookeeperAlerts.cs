@@ -24,7 +24,7 @@ internal static class ZookeeperAlerts
     private static IEnumerable<AlertRule> Ensemble(string name, string ns, string series, int servers) =>
     [
         new(
-            "ZookeeperNoLeader", $"(count(leader_uptime{series} > 0) or vector(0)) == 0", "1m",
+            "ZookeeperNoLeader", $"(count(leader_uptime{series} > 0) or vector(0)) == 0", "2m",
             AlertSeverity.Critical,
             $"The ensemble {name} has no leader",
             $"Clients can't write, and most lose their sessions, because fewer than {servers / 2 + 1} servers reach "
@@ -37,7 +37,7 @@ internal static class ZookeeperAlerts
                 + "which names the leaders. Don't empty a server: each side may have writes that the other lacks."),
         new(
             "ZookeeperServersMissing", $"(count(quorum_size{series}) or vector(0)) < {servers}", "5m",
-            AlertSeverity.Critical,
+            AlertSeverity.Warning,
             $"Fewer than {servers} servers of the ensemble {name} are working",
             $"The ensemble works with at least {servers / 2 + 1} servers, and stops with fewer. Look at kubectl -n "
                 + $"{ns} get pods -l app.kubernetes.io/instance={name}: pending pods wait for a node or a volume, and "

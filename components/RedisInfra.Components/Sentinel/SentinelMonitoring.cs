@@ -6,8 +6,11 @@ internal static class SentinelMonitoring
     /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
     public static void Declare(RedisSentinelScope scope, Topology topology)
     {
-        var members = MonitoringSpec.Members(scope, scope.Args, scope.MemberPods, isCluster: false);
-        MonitoringWatch.Declare(scope, scope.Args.Monitoring, members.And(Sentinels(scope)), topology);
+        var members = MonitoringSpec.Members(scope, scope.Args, scope.MemberPods, masters: 1, isCluster: false);
+        var watched = members.And(Sentinels(scope));
+        if (scope.Args.Proxy is not null)
+            watched = watched.WithAlert(ns => KubernetesAlerts.Proxies(ns, scope.ProxyName));
+        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched, topology);
     }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)
@@ -20,6 +23,6 @@ internal static class SentinelMonitoring
         var needed = Math.Max(scope.Args.EffectiveQuorum, scope.Args.Majority);
         return new MonitoringSpec(
             [source],
-            ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), needed));
+            ns => SentinelAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Args.Sentinels, needed));
     }
 }

@@ -66,7 +66,7 @@ public sealed class RedisStandalone : RedisComponent
     private static void DeclareMonitoring(RedisStandaloneScope scope, Resource server)
     {
         var monitored = new MonitoredServers(
-            Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Args.Server.Persistence.IsNone);
+            Members: 1, Masters: 1, IsCluster: false, IsPersistent: !scope.Args.Server.Persistence.IsNone);
         string[] pvcs = scope.Args.Server.Storage is RedisStorage.Claims ? [scope.PvcName] : [];
         var watched = MonitoringSpec.Servers(scope.Name, monitored, Exporter.Route(scope, scope.Host));
         MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched.WithVolumes(pvcs), server);

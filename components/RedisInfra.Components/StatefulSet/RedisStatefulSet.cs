@@ -44,7 +44,7 @@ public sealed class RedisStatefulSet : ComponentResource
         var drain = ShardActions.DeclareDrain(scope, layout, scope.Spec);
         Workload = ShardWorkload.Declare(scope, layout, drain, neededByPods: [names, account]);
         var topology = ShardActions.DeclareTopology(scope, layout, scope.Spec, drain, [Workload.Rollout], Workload.Set);
-        var watched = MonitoringSpec.Members(scope, args, layout.Pods, isCluster: false);
+        var watched = MonitoringSpec.Members(scope, args, layout.Pods, masters: layout.Pods.Count, isCluster: false);
         MonitoringWatch.Declare(scope, args.Monitoring, watched, topology);
 
         SetOutputs(scope, users.Auth, topology);

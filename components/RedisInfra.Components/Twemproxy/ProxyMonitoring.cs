@@ -26,7 +26,7 @@ internal static class ProxyMonitoring
         var pvcs = rings.SelectMany(
             ring => MonitoringWatch.DataPvcs(ring.Args.Server.Storage, ring.Shards.Select(shard => shard.Pod)));
         return MonitoringSpec.Servers(
-            scope.Name, new MonitoredServers(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
+            scope.Name, new MonitoredServers(pods.Count, Masters: pods.Count, IsCluster: false, isPersistent),
             Exporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);
     }
 

@@ -101,6 +101,8 @@ internal static class SettingValues
         ("proxy.mbufBytes", ["8192"]),
         ("monitoring", ["{}"]),
         ("monitoring.interval", ["10s"]),
+        ("monitoring.disabledAlerts", ["[RedisFailover]", "[RedisNotScraped, ZookeeperSlow]"]),
+        ("monitoring.alertLabels", ["{ team: shop }"]),
         ("monitoring.namespace", ["$NAMESPACE"]),
     ];
 

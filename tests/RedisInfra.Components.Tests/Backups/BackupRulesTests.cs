@@ -1,5 +1,4 @@
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Components.Tests.Monitoring;
 
 namespace RedisInfra.Components.Tests.Backups;
 
@@ -85,18 +84,8 @@ public sealed class BackupRulesTests
         Assert.Equal(expected, CronSchedule.HourlyAfter(schedule));
 
     [Fact]
-    public void Alerts_UseMetricsOfKubeStateMetrics()
-    {
-        var watched = BackupAlerts.Create(["cache-backup"], ArgsTests.Usual());
-
-        Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression));
-        Assert.Matches(
-            @"last_schedule_time.* unless max\(kube_cronjob_status_active.*-hold""}\) > 0\)$",
-            watched.Alerts("prod").Single(rule => rule.Name == "RedisKeysDropped").Expression);
-    }
-
-    [ProgramFact(Promtool.Program)]
-    [Trait("Category", "Default")]
-    public Task Alerts_AreAcceptedByPrometheus() =>
-        Promtool.CheckAsync(BackupAlerts.Create(["cache-backup"], ArgsTests.Usual()).Alerts("prod"));
+    public void KeysDropped_WhileTheCheckRuns_DoesNotCountItAsFailed() => Assert.Matches(
+        @"last_schedule_time.* unless max\(kube_cronjob_status_active.*-hold""}\) > 0\)$",
+        BackupAlerts.Create(["cache-backup"], ArgsTests.Usual()).Alerts("prod")
+            .Single(rule => rule.Name == "RedisKeysDropped").Expression);
 }

@@ -19,6 +19,8 @@ public sealed class ArgsTests
         ["Labels"] = args => args.Labels = new() { ["release"] = "prometheus" },
         ["Interval"] = args => args.Interval = TimeSpan.FromSeconds(15),
         ["Alerts"] = args => args.Alerts = false,
+        ["DisabledAlerts"] = args => args.DisabledAlerts = ["RedisNotScraped"],
+        ["AlertLabels"] = args => args.AlertLabels = new() { ["team"] = "shop" },
         ["Required"] = args => args.Required = true,
     };
 

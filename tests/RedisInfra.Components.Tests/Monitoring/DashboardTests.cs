@@ -1,4 +1,3 @@
-using System.Text.Json;
 using RedisInfra.Components.Tests.Harness;
 
 namespace RedisInfra.Components.Tests.Monitoring;
@@ -30,6 +29,6 @@ public sealed class DashboardTests
     {
         var queries = s_dashboard.Queries().Select(query => new { expr = query, eval_time = "0m" });
         var test = new { interval = "1m", promql_expr_test = queries };
-        return Promtool.TestAsync(JsonSerializer.Serialize(new { tests = new[] { test } }));
+        return Promtool.TestAsync(groups: [], [test]);
     }
 }

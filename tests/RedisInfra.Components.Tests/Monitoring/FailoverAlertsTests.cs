@@ -1,4 +1,3 @@
-using System.Text.Json;
 using RedisInfra.Contract.Events;
 
 namespace RedisInfra.Components.Tests.Monitoring;
@@ -7,11 +6,11 @@ public class FailoverAlertsTests
 {
     private const string Often = "RedisFailsOverOften";
 
-    private static readonly MonitoredServers s_cluster = new(6, IsCluster: true, HasReplicas: true, IsPersistent: true);
+    private static readonly MonitoredServers s_cluster = new(6, Masters: 3, IsCluster: true, IsPersistent: true);
 
     [Fact]
     public void Alerts_WithoutReplicas_AreNone() =>
-        Assert.Empty(FailoverAlerts.Create("a", "prod", s_cluster with { HasReplicas = false }));
+        Assert.Empty(FailoverAlerts.Create("a", "prod", s_cluster with { Members = 3 }));
 
     /// <summary>Each pod has one value a minute, in promtool's notation, where "_" is a missing value.</summary>
     [ProgramTheory(Promtool.Program)]
@@ -41,6 +40,6 @@ public class FailoverAlertsTests
             exp_samples = new[] { new { labels = "{}", value = expected } },
         };
         var test = new { interval = "1m", input_series = series, promql_expr_test = new[] { query } };
-        return Promtool.TestAsync(JsonSerializer.Serialize(new { tests = new[] { test } }));
+        return Promtool.TestAsync(groups: [], [test]);
     }
 }

@@ -53,6 +53,8 @@ public sealed class MonitoringTests
                 Namespace = "Over There",
                 Interval = TimeSpan.FromMinutes(10),
                 Labels = { ["release"] = "-" },
+                DisabledAlerts = ["RedisFailOver", "Everything", "ZookeeperSlow"],
+                AlertLabels = { ["severity"] = "page", ["my-team"] = "shop", ["owner"] = "{{ .x", ["tier"] = "a b" },
             },
             found);
 

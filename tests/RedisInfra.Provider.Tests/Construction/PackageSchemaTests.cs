@@ -66,6 +66,10 @@ public sealed class PackageSchemaTests
     [InlineData("RedisCluster", "storage.claims.size", """{"type":"string"}""")]
     [InlineData("NfsVolume", "server", """{"type":"string"}""")]
     [InlineData("RedisCluster", "pod.pullSecrets", """{"type":"array","items":{"type":"string"}}""")]
+    [InlineData("RedisCluster", "monitoring.disabledAlerts",
+        """{"type":"array","items":{"type":"string","plain":true},"plain":true}""")]
+    [InlineData("RedisCluster", "monitoring.alertLabels",
+        """{"type":"object","additionalProperties":{"type":"string"}}""")]
     [InlineData("RedisSentinel", "readService.annotations",
         """{"type":"object","additionalProperties":{"type":"string"}}""")]
     [InlineData("ZookeeperEnsemble", "serverServices.nodePorts",
