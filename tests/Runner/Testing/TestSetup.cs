@@ -74,6 +74,8 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
 
         if (!plan.IsQuick && (plan.Has(Suite.Redis) || usesLab))
             await InstallMoreServersAsync(cancellationToken);
+        if (!plan.IsQuick && usesLab)
+            await TryPutOnPathAsync(TestTools.Prometheus, cancellationToken);
         if (plan.Has(Suite.Redis) && await TryPutOnPathAsync(TestTools.Redis, cancellationToken) is { } reason)
             _obstacles[Suite.Redis] = reason;
 

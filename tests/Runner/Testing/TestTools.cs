@@ -26,4 +26,12 @@ internal static class TestTools
         Packages = ["prometheus"],
         VersionArgument = "--version",
     }.OrFromSystem("prometheus");
+
+    /// <summary>A tool of its own, because conda-forge's package has the server, but no promtool.</summary>
+    public static Tool Prometheus { get; } = new Tool("prometheus-server", new(2, 34, 0))
+    {
+        Programs = ["prometheus"],
+        Packages = ["prometheus"],
+        VersionArgument = "--version",
+    }.OrFromSystem("prometheus");
 }
