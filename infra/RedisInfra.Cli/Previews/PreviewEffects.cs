@@ -93,21 +93,16 @@ internal static class PreviewEffects
         }
     }
 
-    /// <summary>
-    /// The effects of replaced resources. ConfigMaps don't count, because ordinary changes replace the ConfigMap of a
-    /// dashboard.
-    /// </summary>
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps)
     {
-        foreach (var step in steps.Where(step => step is { Replaces: true, OnlyGrowsPvcs: false, Type: not ConfigMap }))
+        foreach (var step in steps.Where(step => step is { Replaces: true, OnlyGrowsPvcs: false }))
         {
-            // Pulumi replaces a Secret whenever its content changes, as in each rotation of a password.
-            if (step.Type == Secret && step.Reasons is [_, ..] && step.Reasons.All(IsContent))
+            // Pulumi replaces these whenever their content changes, as in each rotation of a password.
+            if (step.Type is Secret or ConfigMap && step.Reasons is [_, ..] && step.Reasons.All(IsContent))
                 continue;
-            var kind = step.Type.Split(':')[^1];
             var reasons = step.Reasons.Count == 0 ? "" : $", because of {string.Join(", ", step.Reasons)}";
             yield return new PreviewEffect(
-                EffectKind.Replace, step.Deployment, $"{kind} {step.Name} is deleted and created again{reasons}");
+                EffectKind.Replace, step.Deployment, $"{step.Kind} {step.Name} is deleted and created again{reasons}");
         }
 
         static bool IsContent(string path) => path.Split('.', '[')[0] is "data" or "stringData";

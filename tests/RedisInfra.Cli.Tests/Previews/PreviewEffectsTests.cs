@@ -90,7 +90,7 @@ public sealed class PreviewEffectsTests
     {
         foreach (var op in new[] { "create-replacement", "replace", "delete-replaced" })
             Add(op, "kubernetes:core/v1:Service", "orders", "{}", "{}", "spec.clusterIP");
-        Add("replace", "kubernetes:core/v1:ConfigMap", "orders-dashboard", "{}", "{}", "data");
+        Add("replace", "kubernetes:core/v1:ConfigMap", "orders-settings", "{}", "{}", "data");
         Add("replace", "kubernetes:core/v1:Secret", "orders-users", "{}", "{}", "stringData.app");
         Add("replace", StatefulSet, "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
 
