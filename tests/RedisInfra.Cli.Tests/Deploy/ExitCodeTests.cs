@@ -27,9 +27,8 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("preview");
 
         Assert.True(exit == 0, text);
-        Assert.Matches(
-            @"(?s)Effects: .*Cost and capacity.*-dev create\n    \+ RedisCluster orders create: \d+ resources\nResources",
-            text);
+        Assert.Matches("(?s)Effects: .*Cost and capacity.*Changes:", text);
+        Assert.Matches(@"-dev create\n    \+ RedisCluster orders create: \d+ resources\nResources", text);
         Assert.Equal(before, Files());
 
         string[] Files() => [.. Directory.GetFiles(_folder).Order().Select(File.ReadAllText)];
