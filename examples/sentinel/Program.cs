@@ -6,7 +6,8 @@ using RedisInfra.Components;
 // A master with two replicas and three Sentinels, in a namespace that this program creates.
 return await Deployment.RunAsync(() =>
 {
-    var sessions = new Namespace("sessions");
+    // Deleting the namespace would also delete the PVCs that the component keeps.
+    var sessions = new Namespace("sessions", options: new CustomResourceOptions { RetainOnDelete = true });
     var redis = new RedisSentinel("sessions", new RedisSentinelArgs
     {
         Namespace = sessions.Metadata.Apply(metadata => metadata.Name),

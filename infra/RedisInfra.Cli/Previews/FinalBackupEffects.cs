@@ -98,8 +98,7 @@ internal static class FinalBackupEffects
                 yield return new(EffectKind.DataLoss, $"Secret {name}, which has its backups' key, is deleted, too");
         }
 
-        bool IsNamespace(PlannedStep step) =>
-            step.Type == "kubernetes:core/v1:Namespace" && Text(step.OldInputs, "metadata", "name") == ownNamespace;
+        bool IsNamespace(PlannedStep step) => step.DeletedNamespace == ownNamespace;
 
         bool IsObject(PlannedStep step, JsonNode? need) => step.Type == $"kubernetes:core/v1:{Text(need, "kind")}"
             && Text(step.OldInputs, "metadata", "name") == Text(need, "name")

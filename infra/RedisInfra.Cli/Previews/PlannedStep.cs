@@ -81,6 +81,12 @@ internal sealed record PlannedStep(JsonNode Json)
     /// </summary>
     public string? DeletedWith => (string?)Json["oldState"]?["deletedWith"];
 
+    /// <summary>The name of the namespace that the step deletes or replaces; null for any other step.</summary>
+    public string? DeletedNamespace =>
+        Type == "kubernetes:core/v1:Namespace" && !IsRetained && (Op == "delete" || Replaces)
+            ? Text(OldInputs, "metadata", "name")
+            : null;
+
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
     public Durability? OldDurability => DurabilityIn(OldInputs);
 

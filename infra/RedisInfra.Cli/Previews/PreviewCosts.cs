@@ -17,11 +17,13 @@ internal static class PreviewCosts
     {
         // A replacement has several steps for the same resource.
         var checks = preview.Steps.Where(step => step.Type == HealthCheck).GroupBy(step => step.Urn);
-        return new CostReport(checks.Select(Read).OfType<DeploymentCost>());
+        var withoutNamespace = Removals.NamespaceLossesIn(preview).Select(loss => loss.Deployment).ToHashSet();
+        var costs = checks.Select(steps => Read(steps, withoutNamespace.Contains(steps.First().Deployment)));
+        return new CostReport(costs.OfType<DeploymentCost>());
     }
 
     /// <param name="steps">The steps of one HealthCheck.</param>
-    private static DeploymentCost? Read(IEnumerable<PlannedStep> steps)
+    private static DeploymentCost? Read(IEnumerable<PlannedStep> steps, bool losesNamespace)
     {
         var oldInputs = steps.Select(step => step.OldInputs).FirstOrDefault(inputs => inputs is not null);
         var newInputs = steps.Select(step => step.NewInputs).FirstOrDefault(inputs => inputs is not null);
@@ -29,6 +31,8 @@ internal static class PreviewCosts
         var after = Input<Footprint>(newInputs, Footprint.InputName);
         if (before is null && after is null)
             return null;
+        if (before is not null && losesNamespace)
+            before = before with { DataPvcs = [.. before.DataPvcs.Select(pvcs => pvcs with { IsRetained = false })] };
 
         // A deletion has no check, which would have found out which of the kept PVCs still exist.
         var kept = Input<KeptPvc[]>(newInputs ?? oldInputs, KeptPvc.InputName) ?? [];

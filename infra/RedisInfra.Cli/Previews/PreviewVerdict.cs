@@ -35,8 +35,11 @@ internal static class PreviewVerdict
 
     private static IEnumerable<string> Concerns(PreviewReport report)
     {
-        if (report.Effects.Any(effect => effect.RemovesServers))
-            yield return "Servers are removed without moving their keys.";
+        var removals = report.Effects.Where(effect => effect.RemovesServers).ToList();
+        if (removals.Any(removal => removal.Kind == EffectKind.DataLoss))
+            yield return "Servers are removed with their keys.";
+        else if (removals.Count > 0)
+            yield return "Servers are removed, and their keys stay on their volumes.";
         foreach (var concern in s_concerns.Where(concern => Has(report, concern.Kind)))
             yield return concern.Sentence;
         if (report.Warnings.Count > 0)

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
@@ -22,17 +24,38 @@ internal static class Removals
     private const string RedisStatefulSet = $"{PlannedStep.OwnTypePrefix}RedisStatefulSet";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const string Pvc = "kubernetes:core/v1:PersistentVolumeClaim";
+    private const string PersistentVolume = "kubernetes:core/v1:PersistentVolume";
 
-    /// <summary>The effects of removed deployments and pools, and of replaced PVCs and workloads.</summary>
+    /// <summary>The effects of removed deployments, pools and namespaces, and of replaced PVCs and workloads.</summary>
     public static IEnumerable<PreviewEffect> EffectsIn(PreviewDocument preview)
     {
         var deletionsByDeployment = preview.Steps
-            .Where(step => step is { Op: "delete", Component.Length: > 0 })
+            .Where(step => step is { Op: "delete", Component.Length: > 0 } && !IsPvcOfProgram(step))
             .GroupBy(step => step.Deployment);
         var removals = deletionsByDeployment.Where(RemovesServers)
             .Select(deletions => EffectOfRemoval(deletions) with { RemovesServers = true });
+        var losses = NamespaceLossesIn(preview).ToList();
         var replacements = preview.Steps.Where(step => step.Replaces).SelectMany(EffectsOfReplacement);
-        return removals.Concat(replacements);
+        return [.. losses, .. removals.ExceptBy(losses.Select(DeploymentOf), DeploymentOf), .. replacements];
+
+        static string DeploymentOf(PreviewEffect effect) => effect.Deployment;
+    }
+
+    /// <summary>
+    /// A loss for each deployment whose namespace the program deletes. No retention policy keeps a PVC then.
+    /// </summary>
+    public static IEnumerable<PreviewEffect> NamespaceLossesIn(PreviewDocument preview)
+    {
+        var deleted = preview.Steps.Select(step => step.DeletedNamespace).OfType<string>().ToHashSet();
+        var deployments = preview.Steps.Where(step => step.Component != "").GroupBy(step => step.Deployment);
+        foreach (var steps in deployments.Where(HasDataInNamespace))
+        {
+            var namespaces = steps.Select(step => PlannedStep.Text(step.OldInputs, "kubernetes", "namespace"));
+            if (namespaces.OfType<string>().FirstOrDefault(deleted.Contains) is not { } name)
+                continue;
+            var text = $"its namespace {name} is deleted, with all pods and PVCs in it";
+            yield return new(EffectKind.DataLoss, steps.Key, text) { RemovesServers = true };
+        }
     }
 
     /// <summary>
@@ -164,6 +187,23 @@ internal static class Removals
 
         // A PVC on NFS names its volume, whose files are never deleted.
         return PlannedStep.Text(step.OldInputs, "spec", "volumeName") is null;
+    }
+
+    /// <summary>A program can give its own PVC our component as the parent. Secret labels may be ours.</summary>
+    private static bool IsPvcOfProgram(PlannedStep step)
+    {
+        var metadata = step.OldInputs.At("metadata");
+        var hasSecretLabels = metadata is JsonValue || metadata.At("labels") is JsonValue;
+        return step is { Type: Pvc, IsOfDeployment: false } && !hasSecretLabels;
+    }
+
+    /// <summary>Only files on NFS outlive a namespace, and only the PersistentVolumes for NFS are declared.</summary>
+    private static bool HasDataInNamespace(IEnumerable<PlannedStep> steps)
+    {
+        var hasOtherStorage = steps.Any(
+            step => KeepsDataInPods(step) || step.OldInputs.At("spec", "volumeClaimTemplates") is JsonArray and not []);
+        var isOnlyOnNfs = steps.Any(step => step.Type == PersistentVolume) && !hasOtherStorage;
+        return steps.Any(step => step.OldDurability is not null) && !isOnlyOnNfs;
     }
 
     private static bool KeepsDataInPods(PlannedStep step) =>

@@ -54,7 +54,7 @@ public sealed class PreviewReviewTests
         Drop("::queue");
 
         Assert.StartsWith(
-            "**This change loses data.** Servers are removed without moving their keys. Pods restart.",
+            "**This change loses data.** Servers are removed with their keys. Pods restart.",
             new PreviewReview([], null).Review(PreviewDocument.Read(_document), new()).ToMarkdown());
     }
 
