@@ -18,7 +18,8 @@ internal sealed class PreviewChanges(PreviewDocument preview)
     /// <summary>The number of the program's own resources that change.</summary>
     public int Others => OtherSteps.Count(step => step.Type != PlannedStep.StackType);
 
-    private IEnumerable<PlannedStep> OtherSteps => Changing(preview.Steps.Where(step => !step.IsOfDeployment));
+    private IEnumerable<PlannedStep> OtherSteps => Changing(preview.Steps.Where(step => !step.IsOfDeployment))
+        .OrderBy(step => $"{step.Type} {step.Name}", StringComparer.Ordinal);
 
     private IEnumerable<string> Lines
     {
@@ -39,8 +40,10 @@ internal sealed class PreviewChanges(PreviewDocument preview)
         get
         {
             var counts = preview.Counts.OrderBy(count => count.Key == Same)
-                .Select(count => count.Key == Same ? $"{count.Value} unchanged" : $"{count.Value} to {count.Key}");
+                .Select(count => $"{Amounts.Count(count.Value)} {Planned(count.Key)}");
             return counts.Any() ? $"Resources: {string.Join(", ", counts)}" : "";
+
+            static string Planned(string operation) => operation == Same ? "unchanged" : $"to {operation}";
         }
     }
 

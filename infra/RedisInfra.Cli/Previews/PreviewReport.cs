@@ -49,19 +49,24 @@ internal sealed partial record PreviewReport
     /// <param name="height">The number of rows that the report may fill.</param>
     public string ToText(int width = int.MaxValue, int height = int.MaxValue)
     {
-        string[] parts =
-        [
-            string.Join('\n', Refusals), EffectsOr(EffectList), string.Join('\n', Warnings), NoteList(),
-            Costs.ToText(width), Changes.ToText(),
-        ];
-        var text = Paragraphs([.. parts, Target]);
+        var text = Paragraphs([.. TextParts(width), Target]);
         var rows = text.Split('\n').Sum(line => WordWrap.Rows(line, width).Count());
-        return rows <= height ? text : Paragraphs([.. parts.Reverse(), Target]);
+        if (rows <= height)
+            return text;
+
+        var reversed = this with { Effects = [.. Effects.Reverse()] };
+        return Paragraphs([.. reversed.TextParts(width).Reverse(), Target]);
     }
 
     public string ToMarkdown() => Paragraphs(
         PreviewVerdict.Of(this), Bullets(Refusals), EffectsOr(EffectTable), Warnings.Count > 0 ? "Warnings:" : "",
         Bullets(Warnings), Costs.ToMarkdown(), Changes.ToMarkdown(), MarkdownText.Escape(Target));
+
+    private string[] TextParts(int width) =>
+    [
+        string.Join('\n', Refusals), EffectsOr(EffectList), string.Join('\n', Warnings), NoteList(),
+        Costs.ToText(width), Changes.ToText(),
+    ];
 
     private string EffectsOr(Func<string> format)
     {

@@ -148,10 +148,11 @@ public sealed class PreviewReportTests
     }
 
     [Fact]
-    public void ToText_TallerThanTheTerminal_EndsWithTheEffects()
+    public void ToText_TallerThanTheTerminal_EndsWithTheMostSeriousEffect()
     {
         Add("same", Pool, "cache");
         Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.DataLoss, "9 keys are lost")}");
+        Say(AddChild("update", Topology, "cache-b-topology"), $"{new Effect(EffectKind.Data, "9 keys move")}");
         foreach (var number in Enumerable.Range(0, 40))
             Add("create", Bucket, $"logs-{number}");
 
