@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Cli.Previews.PlannedStep;
@@ -5,7 +6,7 @@ using static RedisInfra.Cli.Previews.PlannedStep;
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>Finds the effects that a preview shows on data and pods.</summary>
-internal static class PreviewEffects
+internal static partial class PreviewEffects
 {
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
     private const string Secret = "kubernetes:core/v1:Secret";
@@ -57,15 +58,20 @@ internal static class PreviewEffects
         static bool IsOfTable(string line) => line.StartsWith(' ') || line.EndsWith(':');
     }
 
-    /// <summary>Shards often have effects that only differ in numbers. These are listed once.</summary>
+    /// <summary>
+    /// Shards often have effects that only differ in numbers, and all checks of a deployment fail for the same reason
+    /// if Kubernetes is unreachable. These are listed once.
+    /// </summary>
     private static IEnumerable<PreviewEffect> MergeSimilar(IEnumerable<PreviewEffect> effects)
     {
-        foreach (var similar in effects.GroupBy(effect => effect with { Text = Excerpt.WithoutNumbers(effect.Text) }))
+        foreach (var similar in effects.GroupBy(effect => effect with { Text = FormOf(effect.Text) }))
         {
             var first = similar.First();
             var others = similar.Count() - 1;
             yield return others == 0 ? first : first with { Text = $"{first.Text} ({others} more like this)" };
         }
+
+        static string FormOf(string text) => Excerpt.WithoutNumbers(SubjectOfCheck().Replace(text, ""));
     }
 
     /// <summary>The effects that the provider reports in its messages.</summary>
@@ -74,14 +80,22 @@ internal static class PreviewEffects
 
     private static IEnumerable<PreviewEffect> RestartsIn(PreviewDocument preview, ILookup<string, string> orders)
     {
-        foreach (var workloads in WorkloadRestart.In(preview).GroupBy(restart => restart.Deployment))
+        // An exporter serves no client, and it restarts whenever a server is added or removed.
+        var restarts = WorkloadRestart.In(preview).Where(restart => restart.Role != "exporter");
+        foreach (var workloads in restarts.GroupBy(restart => restart.Deployment))
         {
+            var pod = workloads.Select(workload => workload.Role).Distinct().ToList() switch
+            {
+                ["proxy"] => "proxy pod",
+                ["sentinel"] => "Sentinel pod",
+                _ => "pod",
+            };
             var pods = workloads.Sum(workload => workload.Count);
             var restart = pods switch
             {
-                0 => "its pods restart",
-                1 => "1 pod restarts",
-                _ => $"{Amounts.Count(pods, "pod")} restart",
+                0 => $"its {pod}s restart",
+                1 => $"1 {pod} restarts",
+                _ => $"{Amounts.Count(pods, pod)} restart",
             };
 
             // Names with a slash are mostly our annotations, which only have the digests of other changes.
@@ -107,4 +121,8 @@ internal static class PreviewEffects
 
         static bool IsContent(string path) => path.Split('.', '[')[0] is "data" or "stringData";
     }
+
+    /// <summary>What precedes the reason in a message of <see cref="Provider.Shared.EngineLog"/>.</summary>
+    [GeneratedRegex(@"\ARI\d{4} \S+: RedisInfra couldn't check [^:]+: ")]
+    private static partial Regex SubjectOfCheck();
 }

@@ -33,6 +33,9 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
     /// <summary>Whether these are the pods of Redis servers.</summary>
     public bool IsOfServers { get; private init; }
 
+    /// <summary>The component label of the pods, such as "node" or "proxy"; null if they have none.</summary>
+    public string? Role { get; private init; }
+
     public static IEnumerable<WorkloadRestart> In(PreviewDocument preview)
     {
         // The provider knows whether Kubernetes can resize the pods, and reports those that have to restart instead.
@@ -48,9 +51,11 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
                 workload => workload.Deployment == step.Deployment && step.Declares(workload.Found));
             var mayGrow = growing.Contains(step.Deployment);
             var restart = live is null ? FromState(step, mayGrow) : FromCluster(step, live, mayGrow);
-            var isOfServers = InPlaceRule.BudgetOf(TemplateIn(step.NewInputs)) is not null;
+            var template = TemplateIn(step.NewInputs);
+            var isOfServers = InPlaceRule.BudgetOf(template) is not null;
+            var role = PlannedStep.Text(template, "metadata", "labels", "app.kubernetes.io/component");
             if (restart.Reasons.Count > 0)
-                yield return restart with { IsOfServers = isOfServers };
+                yield return restart with { IsOfServers = isOfServers, Role = role };
         }
     }
 

@@ -43,6 +43,41 @@ public sealed class PreviewEffectsTests
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
     }
 
+    [Theory]
+    [InlineData("node", "restart: orders: 2 pods restart, because of image")]
+    [InlineData("proxy", "restart: orders: 2 proxy pods restart, because of image")]
+    [InlineData("sentinel", "restart: orders: 2 Sentinel pods restart, because of image")]
+    [InlineData("exporter", null)]
+    public void In_PodsWithoutData_AreNamed_AndAnExporterIsNoEffect(string role, string? expected)
+    {
+        Add("update", "kubernetes:apps/v1:Deployment", "orders-0", Running("a"), Running("b"));
+
+        Assert.Equal(expected, Lines().SingleOrDefault());
+
+        string Running(string image) => $$"""
+            { "spec": { "replicas": 2, "template": {
+              "metadata": { "labels": { "app.kubernetes.io/component": "{{role}}" } },
+              "spec": { "containers": [{ "image": "{{image}}" }] } } } }
+            """;
+    }
+
+    [Fact]
+    public void In_ManyChecksFailForOneReason_SaysItOnce()
+    {
+        foreach (var (name, why) in new[] { ("ips", "see RI4005"), ("drain", "see RI4005"), ("access", "it is busy") })
+        {
+            var text = $"RI4690 orders-{name}: RedisInfra couldn't check the {name}: {why}.";
+            Say(Add("update", "redisinfra:index:Drain", $"orders-{name}", "{}", "{}"), text, EffectKind.Unknown);
+        }
+
+        Assert.Equal(
+            [
+                "unknown: orders: RI4690 orders-ips: RedisInfra couldn't check the ips: see RI4005. (1 more like this)",
+                "unknown: orders: RI4690 orders-access: RedisInfra couldn't check the access: it is busy.",
+            ],
+            Lines());
+    }
+
     [Fact]
     public void In_OtherCpuOfTheAgent_SaysWhoseItIs()
     {
