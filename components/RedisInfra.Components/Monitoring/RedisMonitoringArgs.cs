@@ -46,7 +46,10 @@ public sealed class RedisMonitoringArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public List<string> DisabledAlerts { get; set; } = [];
 
-    /// <summary>Labels that each alert gets, so that Alertmanager can route it.</summary>
+    /// <summary>
+    /// Labels that each alert gets, so that Alertmanager can route it. Templates are refused, and so are the labels
+    /// that alerts have already, such as severity, namespace and pod.
+    /// </summary>
     /// <value>Labels of Prometheus, such as team: shop; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public InputMap<string> AlertLabels { get; set; } = new();
