@@ -107,7 +107,9 @@ internal sealed class UpdateProgress(IEnumerable<PreviewMessage> previewed, Time
             _running[urn] = new RunningStep(urn, operation, time.GetTimestamp());
     }
 
-    /// <summary>Only a step that had progress leaves a line. The preview has listed all steps.</summary>
+    /// <summary>
+    /// Only a step that had progress leaves a line. A deletion doesn't, so that the PVCs which are kept stay in view.
+    /// </summary>
     private string OnFinished(JsonNode finished)
     {
         if (ShowsOutputs && $"{finished["type"]}" == PlannedStep.StackType)
@@ -116,7 +118,8 @@ internal sealed class UpdateProgress(IEnumerable<PreviewMessage> previewed, Time
             return "";
 
         FinishedSteps++;
-        return step.Progress.Length == 0 ? "" : Ending(step, $"{PastOf(step.Op)} in");
+        var leavesLine = step.Progress.Length > 0 && step.Op != "delete";
+        return leavesLine ? Ending(step, $"{PastOf(step.Op)} in") : "";
     }
 
     private void OnSummary(JsonObject changes)

@@ -57,6 +57,16 @@ public sealed class UpdateProgressTests
     }
 
     [Fact]
+    public void Read_DeletionEnds_LeavesNoLineThatWouldBuryTheKeptPvcs()
+    {
+        Step("resourcePreEvent", op: "delete");
+        Say("waits for the deletion", ephemeral: true);
+
+        Assert.Empty(Step("resOutputsEvent", op: "delete"));
+        Assert.Equal(1, _progress.FinishedSteps);
+    }
+
+    [Fact]
     public void Read_Messages_ShowsNewsAtOnceAndErrorsAtTheEnd()
     {
         Assert.Empty(Say("previewed"));
@@ -77,8 +87,8 @@ public sealed class UpdateProgressTests
         Assert.EndsWith(":\n    a.host: \"h\"\n    a.url: [secret]\n", StackOutputs.FormatChanges(before, after));
     }
 
-    private string Step(string kind, string urn = Urn) =>
-        Send(kind, new { metadata = new { op = "update", urn, old = new { custom = true } } });
+    private string Step(string kind, string urn = Urn, string op = "update") =>
+        Send(kind, new { metadata = new { op, urn, old = new { custom = true } } });
 
     private string Say(string message, string severity = "info", bool ephemeral = false) =>
         Send("diagnosticEvent", new { urn = Urn, message, severity, ephemeral });
