@@ -4,8 +4,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>
-/// The resources that a preview changes. Those of RedisInfra are folded into one line for each deployment, because the
-/// effects say what they do. Nothing explains any other resource, so each of them has a line of its own.
+/// The resources that a preview changes. RedisInfra's resources are folded into one line for each deployment, because
+/// the effects say what they do. Nothing explains any other resource, so each of them has a line of its own.
 /// </summary>
 internal sealed class PreviewChanges(PreviewDocument preview)
 {
