@@ -14,7 +14,7 @@ internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOn
     /// <summary>The number of resources for each operation, such as "create" or "same".</summary>
     public OrderedDictionary<string, int> Counts { get; init; } = [];
 
-    /// <summary>Whether <c>--diff</c> asks for every resource, and for the tables of each plan.</summary>
+    /// <summary>Whether <c>--diff</c> asks for every effect and resource, and for the tables of each plan.</summary>
     public bool IsUnfolded { get; init; }
 
     public static PreviewDocument Read(JsonNode json)

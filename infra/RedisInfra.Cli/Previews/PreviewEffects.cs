@@ -35,7 +35,7 @@ internal static partial class PreviewEffects
             .. FinalBackupEffects.In(preview, removals),
             .. ReplacementsIn(preview.Steps),
         ];
-        var merged = MergeSimilar(effects.Distinct());
+        var merged = preview.IsUnfolded ? effects.Distinct() : MergeSimilar(effects.Distinct());
         return [.. merged.OrderBy(effect => effect.Kind).ThenBy(effect => effect.Deployment, StringComparer.Ordinal)];
     }
 

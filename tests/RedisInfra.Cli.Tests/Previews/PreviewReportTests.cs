@@ -109,13 +109,16 @@ public sealed class PreviewReportTests
     }
 
     [Fact]
-    public void ToText_WithDiffOption_HasTheTablesAndEveryResource()
+    public void ToText_WithDiffOption_HasTheTablesAndEveryEffectAndResource()
     {
         _hasDiffOption = true;
         Add("same", Pool, "cache");
         Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.Data, "9 keys move\n  a -> b")}");
+        Say(urn: "", $"{new Effect(EffectKind.Stop, "shard 1 stops")}");
+        Say(urn: "", $"{new Effect(EffectKind.Stop, "shard 2 stops")}");
 
         Assert.Contains("9 keys move\n        a -> b\n", Report.ToText());
+        Assert.DoesNotContain("more like this", Report.ToText());
         Assert.Contains($"Changes:\n    ~ {Topology} cache-topology update\nResources: ", Report.ToText());
     }
 
