@@ -1,3 +1,4 @@
+using Pulumi;
 using RedisInfra.Components;
 
 namespace RedisInfra.Stacks.Tests;
@@ -46,7 +47,8 @@ public sealed class MonitoringTests
             { "a": { "monitoring": { "disabledAlerts": ["RedisFailover"], "alertLabels": { "team": "shop" } } } }
             """))!;
 
-        Assert.Equal(["RedisFailover"], args.DisabledAlerts);
+        var disabled = args.DisabledAlerts.Apply(names => string.Join(' ', names));
+        Assert.Equal("RedisFailover", await Inputs.KnownAsync<string>(disabled));
         Assert.Equal("team=shop", await Inputs.KnownAsync<string>(Inputs.Text(args.AlertLabels)));
     }
 

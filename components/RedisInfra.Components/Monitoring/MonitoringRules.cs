@@ -33,7 +33,12 @@ internal static class MonitoringRules
             "Each scrape loads the servers, and alerts need two values in 5 min.");
         violations.Check(args.Labels, labels => ValueRules.Labels("Monitoring.Labels", labels, violations));
         violations.Check(args.AlertLabels, labels => CheckAlertLabels(labels, violations));
-        foreach (var unknown in args.DisabledAlerts.Except(AlertRule.Names))
+        violations.Check(args.DisabledAlerts, names => CheckAlertNames(names, violations));
+    }
+
+    private static void CheckAlertNames(ImmutableArray<string> names, Violations violations)
+    {
+        foreach (var unknown in names.Except(AlertRule.Names))
         {
             var meant = Spelling.Nearest(unknown, AlertRule.Names);
             var suggestion = meant is null ? "" : $"Did you mean \"{meant}\"? ";

@@ -61,13 +61,13 @@ internal static class MonitoringWatch
         if (!args.Alerts || scope.Args.Stopped)
             return monitors;
 
-        var rule = Output.Tuple(owner, args.AlertLabels.ToOutput())
-            .Apply(values => PrometheusRule(values.Item1, watched, args.DisabledAlerts, labels: values.Item2));
+        var rule = Output.Tuple(owner, args.DisabledAlerts.ToOutput(), args.AlertLabels.ToOutput())
+            .Apply(values => PrometheusRule(values.Item1, watched, disabled: values.Item2, labels: values.Item3));
         return Output.Tuple(monitors, rule).Apply(values => values.Item1.Add(values.Item2));
     }
 
     private static JsonObject PrometheusRule(
-        MonitoringOwner owner, MonitoringSpec watched, List<string> disabled,
+        MonitoringOwner owner, MonitoringSpec watched, ImmutableArray<string> disabled,
         ImmutableDictionary<string, string> labels)
     {
         var rules = watched.Alerts(owner.Namespace)

@@ -44,7 +44,7 @@ public sealed class RedisMonitoringArgs : ResourceArgs
     /// <summary>Alerts that aren't created. An alert that this deployment doesn't have anyway is ignored.</summary>
     /// <value>Names such as RedisFailover; none unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public List<string> DisabledAlerts { get; set; } = [];
+    public InputList<string> DisabledAlerts { get; set; } = new();
 
     /// <summary>
     /// Labels that each alert gets, so that Alertmanager can route it. Templates are refused, and so are the labels

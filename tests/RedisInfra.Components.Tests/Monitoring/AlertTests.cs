@@ -42,7 +42,7 @@ public sealed class AlertTests
         foreach (var topology in AlertScenarios.ByTopology.Keys)
         {
             var others = AlertRule.Names.Where(name => !name.EndsWith("NotScraped", StringComparison.Ordinal));
-            var groups = await GroupsAsync(topology, new() { DisabledAlerts = [.. others] });
+            var groups = await GroupsAsync(topology, new() { DisabledAlerts = others.ToArray() });
 
             Assert.All(groups, group => Assert.NotEmpty(RulesIn([group])));
             Assert.All(NamesOf(RulesIn(groups)), name => Assert.EndsWith("NotScraped", name));

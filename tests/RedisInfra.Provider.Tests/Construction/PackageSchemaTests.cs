@@ -67,7 +67,7 @@ public sealed class PackageSchemaTests
     [InlineData("NfsVolume", "server", """{"type":"string"}""")]
     [InlineData("RedisCluster", "pod.pullSecrets", """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("RedisCluster", "monitoring.disabledAlerts",
-        """{"type":"array","items":{"type":"string","plain":true},"plain":true}""")]
+        """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("RedisCluster", "monitoring.alertLabels",
         """{"type":"object","additionalProperties":{"type":"string"}}""")]
     [InlineData("RedisSentinel", "readService.annotations",
