@@ -27,7 +27,7 @@ internal static partial class EngineErrors
     {
         var text = Preamble().Replace(string.Join('\n', error.Lines), "");
         text = BulletBeforeCode().Replace(text, "");
-        var needsPlace = !Code().IsMatch(text) && PlannedStep.TypeIn(error.Urn) is not ("" or PlannedStep.StackType);
+        var needsPlace = !Code().IsMatch(text) && error.IsAboutResource;
         return needsPlace ? $"{PlannedStep.TitleOf(error.Urn)}: {text}" : text;
     }
 

@@ -21,6 +21,9 @@ internal sealed record PreviewMessage(string Urn, string Text)
     /// <summary>Whether the message is a warning that reports no effect.</summary>
     public bool IsPlainWarning => IsWarning && Effect.In(Text) is null;
 
+    /// <summary>False for a message of the program or the engine.</summary>
+    public bool IsAboutResource => PlannedStep.TypeIn(Urn) is not ("" or PlannedStep.StackType);
+
     /// <summary>All lines, without the marker of an effect.</summary>
     public IEnumerable<string> Lines => Details.Prepend(Effect.In(Text)?.Text ?? Text);
 
@@ -32,8 +35,7 @@ internal sealed record PreviewMessage(string Urn, string Text)
     {
         get
         {
-            var isAboutResource = PlannedStep.TypeIn(Urn) is not ("" or PlannedStep.StackType);
-            var place = isAboutResource ? $"{PlannedStep.NameIn(Urn)}: " : "";
+            var place = IsAboutResource ? $"{PlannedStep.NameIn(Urn)}: " : "";
             return $"    {(this with { Text = place + Text }).Labelled.Replace("\n", "\n      ")}";
         }
     }
