@@ -27,7 +27,7 @@ internal static class PreviewVerdict
             return "This change loses data.";
         if (Has(report, EffectKind.Unknown))
             return "This change couldn't be fully checked.";
-        // RedisInfra doesn't know what the program's other resources do. One of them might be the namespace.
+        // RedisInfra doesn't know what the program's other resources do. One of them might be the Kubernetes cluster.
         if (report.Changes.Others is > 0 and var others)
             return $"RedisInfra loses no key, but doesn't check {Amounts.Count(others, "other change")}.";
         return report.Changes.IsEmpty ? "Nothing changes." : "No key is lost.";

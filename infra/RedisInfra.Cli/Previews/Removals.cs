@@ -48,10 +48,11 @@ internal static class Removals
     {
         var deleted = preview.Steps.Select(step => step.DeletedNamespace).OfType<string>().ToHashSet();
         var deployments = preview.Steps.Where(step => step.Component != "").GroupBy(step => step.Deployment);
-        foreach (var steps in deployments.Where(HasDataInNamespace))
+        foreach (var steps in deployments)
         {
             var namespaces = steps.Select(step => PlannedStep.Text(step.OldInputs, "kubernetes", "namespace"));
-            if (namespaces.OfType<string>().FirstOrDefault(deleted.Contains) is not { } name)
+            var name = namespaces.OfType<string>().FirstOrDefault(deleted.Contains);
+            if (name is null || !HasDataInNamespace(steps))
                 continue;
             var text = $"its namespace {name} is deleted, with all pods and PVCs in it";
             yield return new(EffectKind.DataLoss, steps.Key, text) { RemovesServers = true };
