@@ -1,4 +1,4 @@
-using Kubernetes.Tests.Walk;
+using Lab.Tests.Walk;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Stacks.Tests;

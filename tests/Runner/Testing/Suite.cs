@@ -16,7 +16,7 @@ internal sealed class Suite
 
     public static Suite Redis { get; } = new("Redis tests", "Redis.Tests");
 
-    public static Suite Lab { get; } = new("lab tests", "Kubernetes.Tests");
+    public static Suite Lab { get; } = new("lab tests", "Lab.Tests");
 
     public static IReadOnlyList<Suite> FastestFirst { get; } = [Unit, Redis, Lab];
 

@@ -1,0 +1,11 @@
+using Lab.Tests.Overview;
+
+namespace Lab.Tests.Versions;
+
+/// <summary>Repeats <see cref="OverviewTests"/> with Valkey instead of Redis.</summary>
+[Trait("Category", "Soak")]
+public sealed class ValkeyTests(OverviewTests overview) : IClassFixture<OverviewTests>
+{
+    [LabFact]
+    public Task AllTopologies_LoseAPodAndAreChanged_LoseNoWrite() => overview.RunAsync("engine: valkey");
+}
