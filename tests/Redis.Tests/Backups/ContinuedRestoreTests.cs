@@ -2,7 +2,6 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -15,11 +14,11 @@ public sealed class ContinuedRestoreTests : BackupTest
     private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
 
     [Theory]
-    [InlineData(Cluster, 3)]
-    [InlineData(Twemproxy, 2)]
+    [InlineData(BackupTopology.Cluster, 3)]
+    [InlineData(BackupTopology.Twemproxy, 2)]
     public async Task AfterAKill_FinishedFilesAreNotReadAgain(BackupTopology topology, int shards)
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
         await using var desired = await BackedUpServers.StartAsync(topology, shards, 0, Token);
         await using var pod = new BackupPod(old, Token);
         var id = await InterruptAsync(pod, old, desired);
@@ -36,7 +35,7 @@ public sealed class ContinuedRestoreTests : BackupTest
     [Fact]
     public async Task AfterAFailover_TheNewMasterHasTheProgress()
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
         await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
         await using var pod = new BackupPod(old, Token);
         await InterruptAsync(pod, old, desired);
@@ -58,8 +57,8 @@ public sealed class ContinuedRestoreTests : BackupTest
     [InlineData("restart")]
     public async Task AfterOneMasterHasLostItsKeys_AllFilesAreCopiedAgain(string fault)
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await InterruptAsync(pod, old, desired);
         if (fault == "restart")
@@ -84,8 +83,8 @@ public sealed class ContinuedRestoreTests : BackupTest
     [Fact]
     public async Task EmptiedWhileItRuns_StartsAgain()
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await InterruptAsync(pod, old, desired);
         await AllowAppendAsync(desired, "-");

@@ -6,7 +6,6 @@ using RedisInfra.Contract.Twemproxy;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -19,11 +18,11 @@ public sealed class CutTests : BackupTest
     [Fact]
     [Trait("Category", "Soak")]
     public Task Backup_TwentyTimesUnderLoad_KeepsTheOrderOfWritesOverAllShards() =>
-        Backup_UnderLoad_KeepsTheOrderOfWritesOverAllShards(Cluster, replicas: 1, backups: 20);
+        Backup_UnderLoad_KeepsTheOrderOfWritesOverAllShards(BackupTopology.Cluster, replicas: 1, backups: 20);
 
     [Theory]
-    [InlineData(Cluster, 1, 5)]
-    [InlineData(Twemproxy, 0, 5)]
+    [InlineData(BackupTopology.Cluster, 1, 5)]
+    [InlineData(BackupTopology.Twemproxy, 0, 5)]
     public async Task Backup_UnderLoad_KeepsTheOrderOfWritesOverAllShards(
         BackupTopology topology, int replicas, int backups)
     {
@@ -44,7 +43,7 @@ public sealed class CutTests : BackupTest
     [Fact]
     public async Task Backup_SlotIsOpen_FailsOrWaitsUntilItIsClosed()
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, $"CLUSTER SETSLOT 7 MIGRATING {(await servers.SendAsync(1, "CLUSTER MYID")).Text}");
 
@@ -74,7 +73,7 @@ public sealed class CutTests : BackupTest
     {
         await using var cluster =
             await MoveCluster.StartAsync(replicas: 1, version: version, extra: BackedUpServers.User);
-        await using var pod = new BackupPod(new(cluster.Servers, Cluster, version, Token), Token);
+        await using var pod = new BackupPod(new(cluster.Servers, BackupTopology.Cluster, version, Token), Token);
         await cluster.Keys.FillAsync(4000);
 
         var backups = BackUpAsync();
@@ -86,7 +85,7 @@ public sealed class CutTests : BackupTest
 
         await backups;
         await cluster.Keys.AssertAllAsync();
-        await using var reader = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var reader = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, version);
         Assert.NotEmpty(pod.Ids);
         foreach (var id in pod.Ids)
         {
@@ -113,7 +112,7 @@ public sealed class CutTests : BackupTest
     [Fact]
     public async Task Backup_OfAPool_HasItsRing_AndFailsWhileKeysMoveOrAShardIsUnknown()
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         var ring = RingFenceText.ReadLines("", ["   - a:1:1 shard-0", "   - b:1:1 shard-1"])!;
         await servers.SendAsync(0, ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, ring, null))));
@@ -144,7 +143,8 @@ public sealed class CutTests : BackupTest
     [Fact]
     public async Task Backup_DuringFailovers_KeepsTheOrderOfWrites_OrFails()
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicas: 1, Token);
+        await using var servers = await BackedUpServers.StartAsync(
+            BackupTopology.Cluster, shards: 3, replicas: 1, Token);
         await using var pod = new BackupPod(servers, Token);
         var masters = new[] { 0, 1, 2 };
 
@@ -210,7 +210,7 @@ public sealed class CutTests : BackupTest
     [InlineData(1)]
     public async Task Backup_SnapshotBeginsAfterThePause_Fails(int replicas)
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, shards: 3, replicas, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, shards: 3, replicas, Token);
         await using var pod = new BackupPod(servers, Token);
         foreach (var server in Enumerable.Range(0, 3 * (replicas + 1)))
             await servers.SendAsync(server, "CONFIG SET repl-diskless-sync-delay 2");
@@ -225,7 +225,8 @@ public sealed class CutTests : BackupTest
     [Fact]
     public async Task Backup_DuringThePauseOfAHandover_DoesNotEndIt()
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, shards: 2, replicas: 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(
+            BackupTopology.Twemproxy, shards: 2, replicas: 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "CLIENT PAUSE 600000 WRITE");
         var write = RedisCli.RunAsync(Token, "-p", $"{servers[0].Port}", "SET", "a", "1");
@@ -279,7 +280,7 @@ public sealed class CutTests : BackupTest
     /// <returns>The first counter in each backup.</returns>
     private async Task<List<long>> AssertOrderAsync(BackupPod pod)
     {
-        await using var reader = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var reader = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         List<long> firsts = [];
         foreach (var id in pod.Ids)
         {

@@ -11,7 +11,6 @@ using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -22,11 +21,11 @@ public sealed class FullCacheTests : BackupTest
     private const string Valkey = "valkey-9.1.0";
 
     [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System, Standalone, 1, 0, "noeviction")]
+    [InlineData(NewerServers.System, BackupTopology.Standalone, 1, 0, "noeviction")]
     [InlineData(Valkey, BackupTopology.Sentinel, 1, 1, "allkeys-lru")]
-    [InlineData("8.6", Cluster, 3, 0, "volatile-lru")]
-    [InlineData(NewerServers.System, Cluster, 3, 0, "allkeys-lfu")]
-    [InlineData(NewerServers.System, Twemproxy, 1, 0, "allkeys-random")]
+    [InlineData("8.6", BackupTopology.Cluster, 3, 0, "volatile-lru")]
+    [InlineData(NewerServers.System, BackupTopology.Cluster, 3, 0, "allkeys-lfu")]
+    [InlineData(NewerServers.System, BackupTopology.Twemproxy, 1, 0, "allkeys-random")]
     public async Task FullServers_PassTheTestAndThePreview_AndGetAllKeysBack(
         string version, BackupTopology topology, int shards, int replicas, string policy)
     {
@@ -59,7 +58,7 @@ public sealed class FullCacheTests : BackupTest
     public async Task SmallerCache_IsRefused_UntilTheLossIsAllowed()
     {
         const long Smaller = MaxMemory / 2;
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await FillAsync(servers, 0, "allkeys-lru");
         await pod.BackUpAsync();

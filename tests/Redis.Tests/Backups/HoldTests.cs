@@ -6,7 +6,6 @@ using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -14,10 +13,10 @@ namespace Redis.Tests.Backups;
 public sealed class HoldTests : BackupTest
 {
     [Theory]
-    [InlineData(Cluster, 3)]
-    [InlineData(Twemproxy, 3)]
+    [InlineData(BackupTopology.Cluster, 3)]
+    [InlineData(BackupTopology.Twemproxy, 3)]
     [InlineData(BackupTopology.Sentinel, 1)]
-    [InlineData(Standalone, 1)]
+    [InlineData(BackupTopology.Standalone, 1)]
     public async Task Backup_OneShardWasFlushed_HoldsItsPredecessorUntilItIsReleased(
         BackupTopology topology, int shards)
     {
@@ -49,7 +48,7 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Backup_DatabaseWasFlushedAndRefilled_IsFoundByNamesThatOnlyTheKeyReveals()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("the key");
         await FillAsync(servers, "kept", 5000);
@@ -87,8 +86,8 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Backup_KeysHaveMovedToMoreShards_OnlyHoldsIfSomeAreGone()
     {
-        await using var three = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
-        await using var five = await BackedUpServers.StartAsync(Cluster, 5, 0, Token);
+        await using var three = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
+        await using var five = await BackedUpServers.StartAsync(BackupTopology.Cluster, 5, 0, Token);
         await using var pod = new BackupPod(three, Token);
         foreach (var servers in new[] { three, five })
         {
@@ -112,7 +111,7 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Backup_KeysWithATtlOrEvictableKeysWereReplaced_HoldsNothing()
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET session 1 EX 1000");
         await servers.SendAsync(1, "CONFIG SET maxmemory-policy allkeys-lru");
@@ -130,7 +129,7 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Backup_RestoreNeedsAnOlderBackup_KeepsItUntilTheRestoreEnds()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };
         var needed = await pod.BackUpAsync();
@@ -145,7 +144,7 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Delete_UnreadableOrProtectedBackup_OnlyNeedsForceForTheProtectedOne()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET a 1");
         var damaged = await pod.BackUpAsync();
@@ -164,7 +163,7 @@ public sealed class HoldTests : BackupTest
     [Fact]
     public async Task Delete_DamagedHeldBackup_KeepsTheHoldAndTheGoodBackupBeforeIt()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET a 1");
         var good = await pod.BackUpAsync();
@@ -188,7 +187,7 @@ public sealed class HoldTests : BackupTest
     [InlineData("forbidden")]
     public async Task Backup_SampleCannotBeReadOrLookedUp_GoesOnAndHoldsItsPredecessor(string fault)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("the key");
         await servers.SendAsync(0, "SET a 1");
@@ -218,7 +217,7 @@ public sealed class HoldTests : BackupTest
     [MountFact]
     public async Task Release_TargetIsFull_FirstDeletesWhatNoRuleKeeps()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         Directory.CreateDirectory(pod.Folder);
         await RunAsync("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", pod.Folder);
@@ -244,7 +243,7 @@ public sealed class HoldTests : BackupTest
     [MountFact]
     public async Task Backup_TargetIsFull_LeavesNoFolder_AndFirstDeletesWhatNoRuleKeeps()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "CONFIG SET rdbcompression no");
         await servers.SendAsync(0, "DEBUG POPULATE 1 key 280000");

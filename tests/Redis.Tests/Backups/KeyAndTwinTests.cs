@@ -2,7 +2,6 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -15,13 +14,13 @@ public sealed class KeyAndTwinTests : BackupTest
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public Task Key_ChangesInItsSecret_InOtherTopologies(BackupTopology topology) =>
         Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore(topology);
 
     [Theory]
-    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Standalone)]
     public async Task Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore(BackupTopology topology)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, Token);
@@ -57,7 +56,7 @@ public sealed class KeyAndTwinTests : BackupTest
     [Fact]
     public async Task Key_SomebodyWritesToTheTarget_NeitherStopsBackupsNorHidesAChange()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("old");
         pod.Settings = pod.Settings with { RequiredFingerprint = s_old };
@@ -76,13 +75,13 @@ public sealed class KeyAndTwinTests : BackupTest
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public Task Twin_InOtherTopologies(BackupTopology topology) =>
         Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups(topology);
 
     [Theory]
-    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Standalone)]
     public async Task Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups(BackupTopology topology)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, Token);

@@ -4,7 +4,6 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -24,13 +23,13 @@ public sealed class LargeKeyRestoreTests : BackupTest
     };
 
     [NewerServersTheory]
-    [InlineData(Standalone, 1, 0)]
+    [InlineData(BackupTopology.Standalone, 1, 0)]
     [InlineData(BackupTopology.Sentinel, 1, 1)]
-    [InlineData(Cluster, 3, 0)]
-    [InlineData(Twemproxy, 2, 0)]
+    [InlineData(BackupTopology.Cluster, 3, 0)]
+    [InlineData(BackupTopology.Twemproxy, 2, 0)]
     public async Task VectorSetAboveMaxmemoryClients_IsRestored(BackupTopology topology, int shards, int replicas)
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, "8.6");
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, "8.6");
         await using var desired = await BackedUpServers.StartAsync(topology, shards, replicas, Token, "8.6");
         await using var pod = new BackupPod(old, Token);
         await old.SendAsync(0, "DEBUG POPULATE 100");
@@ -58,8 +57,9 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [Fact]
     public async Task KeysAboveEachLimit_AreRefusedByName_AndTheAdviceWorks()
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(
+            BackupTopology.Standalone, 1, 0, Token, hasTls: true);
         await using var pod = new BackupPod(old, Token);
         await old.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(15 * Mebibyte)));
         await old.SendAsync(0, RespCommand.OfBinary(["SET", "film"], Random(8 * Mebibyte)));
@@ -86,7 +86,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [Fact]
     public async Task PayloadThatWouldEvictLiveKeys_IsNotEvenTried()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(13 * Mebibyte)));
         await pod.BackUpAsync();
@@ -105,7 +105,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [Fact]
     public async Task KeyThatOnlyFitsIntoTheHeadroom_FailsTheTestLikeTheRestore()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(8 * Mebibyte)));
         // The allocator rounds the value up to 10 MiB, so this server is full, and the keys may use the headroom.
@@ -122,7 +122,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [Fact]
     public async Task CompressibleKey_GoesIntoItsOwnDatabase()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], new byte[3 * Mebibyte]));
         foreach (var line in new[] { "SET stays 1", "SET other 1", "MOVE other 3" })
@@ -140,7 +140,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [Fact]
     public async Task ValueLargerThanTheAgentsHeap_IsRestored()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, RespCommand.OfBinary(["RPUSH", "list"], Random(80 * Mebibyte)));
         var digest = (await servers.SendAsync(0, "DEBUG DIGEST")).Text;

@@ -8,7 +8,6 @@ using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -18,8 +17,8 @@ public sealed class PartialRestoreTests : BackupTest
     private const int Keys = 300;
 
     [Theory]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public async Task OneShardIsFlushed_OnlyThatShardIsFilled_AndNewKeysStay(BackupTopology topology)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, 3, 0, Token);
@@ -54,7 +53,7 @@ public sealed class PartialRestoreTests : BackupTest
     }
 
     [Theory]
-    [InlineData(Standalone, 0)]
+    [InlineData(BackupTopology.Standalone, 0)]
     [InlineData(BackupTopology.Sentinel, 1)]
     public async Task OneDatabaseIsFlushed_OnlyThatDatabaseIsFilled(BackupTopology topology, int replicas)
     {
@@ -84,8 +83,8 @@ public sealed class PartialRestoreTests : BackupTest
     [Fact]
     public async Task BackupOfOtherShards_GivesAShardTheKeysThatBelongToItNow()
     {
-        await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
-        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await FillShardsAsync(old);
         await pod.BackUpAsync();
@@ -104,13 +103,13 @@ public sealed class PartialRestoreTests : BackupTest
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public Task Functions_OfAnApplication_InOtherTopologies(BackupTopology topology) =>
         Functions_OfAnApplication_StopNeitherABackupNorARestore(topology);
 
     [Theory]
-    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Standalone)]
     public async Task Functions_OfAnApplication_StopNeitherABackupNorARestore(BackupTopology topology)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, Token);
@@ -142,13 +141,13 @@ public sealed class PartialRestoreTests : BackupTest
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public Task HalfARestore_InOtherTopologies(BackupTopology topology) =>
         HalfARestore_WhoseMarkerIsFlushed_IsNoBackup_AndCanBeFinished(topology);
 
     [Theory]
-    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Standalone)]
     public async Task HalfARestore_WhoseMarkerIsFlushed_IsNoBackup_AndCanBeFinished(BackupTopology topology)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, Token);
@@ -163,7 +162,7 @@ public sealed class PartialRestoreTests : BackupTest
         {
             // In a cluster, a master's record has the first of these names that it owns.
             var record = Enumerable.Range(0, Keys).Select(number => $"{RestoreProgress.KeyPrefix}0:{number}")
-                .First(name => topology != Cluster || servers.ShardOf(name) == shard);
+                .First(name => topology != BackupTopology.Cluster || servers.ShardOf(name) == shard);
             await servers.SendAsync(shard, $"SET {record} record");
         }
 
@@ -183,7 +182,7 @@ public sealed class PartialRestoreTests : BackupTest
     [Fact]
     public async Task NewKeys_LeaveNoRoom_NothingIsWrittenOrEvicted()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "DEBUG POPULATE 6000 old 1000");
         await pod.BackUpAsync();
@@ -204,7 +203,7 @@ public sealed class PartialRestoreTests : BackupTest
     [Fact]
     public async Task OtherDatabaseHasGrown_SinceTheBackupOfAFullServer_NothingIsEvicted()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await SendAsync(
             servers, "CONFIG SET maxmemory 20mb maxmemory-policy allkeys-lru", "DEBUG POPULATE 9000 old 1000",
@@ -222,7 +221,7 @@ public sealed class PartialRestoreTests : BackupTest
     [Fact]
     public async Task FirstRun_ScansNothing_SkipsLeftoversInTheBackup_AndSavesTheEndOfTheMarker()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await SendAsync(
             servers, "SET old 1", $"SET {KeyRebuilder.Unfinished}1 half", $"SET {RestoreProgress.KeyPrefix}0:7 record");
@@ -287,7 +286,7 @@ public sealed class PartialRestoreTests : BackupTest
         var names = servers.Declared.Select(server => server.Shard).ToList();
         var ring = new KeyRing(servers.Ring);
         var fence = ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, servers.Ring, null)));
-        var isPool = servers.Topology == Twemproxy;
+        var isPool = servers.Topology == BackupTopology.Twemproxy;
         foreach (var (shard, name) in names.Index())
         {
             var own = Enumerable.Range(0, Keys).Where(i => !isPool || ring.ServerFor($"{i}:key").Name == name);

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
+using RedisInfra.Contract.Backups.Format;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -21,7 +21,7 @@ public sealed class PlainFileTests : BackupTest
     [InlineData(Valkey)]
     public async Task FormatsWithoutAChecksum_AreRestored(string version)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, version);
         await using var pod = new BackupPod(servers, Token);
         int[] formats = [1, 2, 3, 4];
         foreach (var format in formats)
@@ -53,8 +53,8 @@ public sealed class PlainFileTests : BackupTest
     [InlineData(false)]
     public async Task FileWasPipedOutOfRedisCli_IsRestored_WithOrWithoutAChecksum(bool hasChecksum)
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         await old.SendAsync(0, "CONFIG SET repl-diskless-sync yes repl-diskless-sync-delay 0");
@@ -85,7 +85,7 @@ public sealed class PlainFileTests : BackupTest
     [InlineData(Valkey)]
     public async Task FileDoesNotLoad_TheRefusalSaysWhy_AndNothingIsWritten(string version)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, version);
         await using var pod = new BackupPod(servers, Token);
         byte[] end = [End, .. new byte[8]];
         byte[] key = [StringType, .. Text("a", "b")];

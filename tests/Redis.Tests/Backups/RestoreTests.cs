@@ -7,7 +7,6 @@ using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Ring;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -21,16 +20,16 @@ public sealed class RestoreTests : BackupTest
 
     [NewerServersTheory(Valkey)]
     [Trait("Category", "Default")]
-    [InlineData(Oldest, Cluster, 3, Oldest, false, false)]
-    [InlineData("8.6", Cluster, 5, "8.6", true, true)]
+    [InlineData(Oldest, BackupTopology.Cluster, 3, Oldest, false, false)]
+    [InlineData("8.6", BackupTopology.Cluster, 5, "8.6", true, true)]
     [InlineData(Oldest, BackupTopology.Sentinel, 1, "8.6", false, false)]
-    [InlineData("8.6", Twemproxy, 4, Oldest, false, true)]
-    [InlineData("8.6", Cluster, 3, Valkey, false, false)]
-    [InlineData(Valkey, Standalone, 1, "8.0", false, false)]
+    [InlineData("8.6", BackupTopology.Twemproxy, 4, Oldest, false, true)]
+    [InlineData("8.6", BackupTopology.Cluster, 3, Valkey, false, false)]
+    [InlineData(Valkey, BackupTopology.Standalone, 1, "8.0", false, false)]
     public async Task ThreeShards_IntoAnyShapeAndVersion_HaveEqualContents(
         string from, BackupTopology topology, int shards, string to, bool inPieces, bool isEncrypted)
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token, from);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token, from);
         await using var desired =
             await BackedUpServers.StartAsync(topology, shards, shards == 1 ? 1 : 0, Token, to);
         await using var pod = new BackupPod(old, Token);
@@ -49,7 +48,7 @@ public sealed class RestoreTests : BackupTest
         Assert.Equal(expected, await SampleData.DigestAsync(desired));
         if (shards == 1)
             Assert.Equal(620, (await desired.InfoAsync(1)).KeyCount);
-        for (var shard = 0; topology == Twemproxy && shard < shards; shard++)
+        for (var shard = 0; topology == BackupTopology.Twemproxy && shard < shards; shard++)
         {
             var ring = new KeyRing(RingFenceText.ReadLines("", pod.Settings.Restore!.Ring!.Split('\n'))!);
             var keys = (await desired.SendAsync(shard, "KEYS key:*")).Items;
@@ -60,8 +59,9 @@ public sealed class RestoreTests : BackupTest
     [Fact]
     public async Task PlainFiles_WithDatabases_OverTls_AreRestoredUnlessDamaged()
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(
+            BackupTopology.Standalone, 1, 0, Token, hasTls: true);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         foreach (var line in new[] { "MOVE list:large 5", "MOVE key:3 15", "SAVE" })
@@ -83,8 +83,8 @@ public sealed class RestoreTests : BackupTest
     [InlineData("8.6")]
     public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
-        await using var desired = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, version);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old, expiresFields: true);
         foreach (var line in new[] { "MOVE key:1 3", "VADD vectors VALUES 2 1 2 one", "DEBUG POPULATE 100000 more" })
@@ -112,8 +112,8 @@ public sealed class RestoreTests : BackupTest
     [InlineData(Valkey, Valkey)]
     public async Task KeysAndFieldsThatHaveExpiredSinceTheBackup_AreLeftOut(string from, string to)
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, from);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, to);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, from);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, to);
         await using var pod = new BackupPod(old, Token);
         string[] lines =
             ["SET key v EX 5", "HSETEX gone EX 5 FIELDS 1 a b", "HSETEX half EX 5 FIELDS 1 a b", "HSET half c d"];
@@ -132,8 +132,8 @@ public sealed class RestoreTests : BackupTest
     [Fact]
     public async Task FilesWithDifferentFunctions_AreRefused_UnlessTheServerHasTheLibrary()
     {
-        await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         foreach (var shard in new[] { 0, 1 })
         {
@@ -156,8 +156,8 @@ public sealed class RestoreTests : BackupTest
     [Fact]
     public async Task KeysThatAMoveHasLeftAtOtherShards_AndNotes_AreLeftOut()
     {
-        await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         var ring = new RingPool("", [new("shard-0", "a", 1, 1), new("shard-1", "b", 1, 1)]);
         string[] keys = ["apple", "pear", "plum", "fig", "lime", "date"];
@@ -180,8 +180,8 @@ public sealed class RestoreTests : BackupTest
     public async Task KilledAgainAndAgain_AndAFailover_EndWithAllKeys_AndKeepWhatClientsWrote()
     {
         const string DeleteMore = "for _, key in ipairs(redis.call('KEYS', 'more:*')) do redis.call('DEL', key) end";
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 1, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         await old.SendAsync(0, [RespCommand.Create("DEBUG", "POPULATE", "400000", "more")]);
@@ -219,7 +219,7 @@ public sealed class RestoreTests : BackupTest
     [Fact]
     public async Task ServersThatEvictMeanwhile_FailIt_AndItContinuesWithMoreMemory()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, [RespCommand.Create("DEBUG", "POPULATE", "500000")]);
         await pod.BackUpAsync();

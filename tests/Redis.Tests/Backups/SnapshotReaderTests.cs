@@ -3,7 +3,6 @@ using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -16,15 +15,15 @@ public sealed class SnapshotReaderTests : BackupTest
     private const string Valkey = "valkey-9.1.0";
 
     [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System, Standalone, "allkeys-lru")]
-    [InlineData(NewerServers.Redis6, Standalone, "allkeys-lfu")]
-    [InlineData("8.0", Standalone, "noeviction")]
-    [InlineData("8.6", Cluster, "noeviction")]
-    [InlineData(Valkey, Cluster, "noeviction")]
+    [InlineData(NewerServers.System, BackupTopology.Standalone, "allkeys-lru")]
+    [InlineData(NewerServers.Redis6, BackupTopology.Standalone, "allkeys-lfu")]
+    [InlineData("8.0", BackupTopology.Standalone, "noeviction")]
+    [InlineData("8.6", BackupTopology.Cluster, "noeviction")]
+    [InlineData(Valkey, BackupTopology.Cluster, "noeviction")]
     public async Task EachKey_HasItsTypeAndExpiry_AndAValueThatRestoreAccepts(
         string version, BackupTopology topology, string policy)
     {
-        var shards = topology == Cluster ? 3 : 1;
+        var shards = topology == BackupTopology.Cluster ? 3 : 1;
         await using var servers = await BackedUpServers.StartAsync(topology, shards, 0, Token, version);
         await SampleData.FillAsync(servers, expiresFields: version is not (NewerServers.System or NewerServers.Redis6));
         string[] lines =
@@ -61,8 +60,8 @@ public sealed class SnapshotReaderTests : BackupTest
     [Fact]
     public async Task FileThatTheAgentCountsDifferently_IsRestoredThroughTheTemporaryServer()
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
-        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
         foreach (var line in new[] { "MOVE list:large 5", "MOVE key:3 15", "SAVE" })

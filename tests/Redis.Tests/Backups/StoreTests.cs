@@ -6,7 +6,6 @@ using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;
 using RedisInfra.Model.Backups.Jobs;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -19,7 +18,8 @@ public sealed class StoreTests : BackupTest
     [InlineData("no", false)]
     public async Task Backup_DescribesItsFiles_WhichTheServersOwnToolReads(string diskless, bool hasTls)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: hasTls);
+        await using var servers = await BackedUpServers.StartAsync(
+            BackupTopology.Standalone, 1, 0, Token, hasTls: hasTls);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, $"CONFIG SET repl-diskless-sync {diskless}");
         await pod.FailsAsync(TestCommand, "RI7004 .* there is no such backup");
@@ -43,7 +43,7 @@ public sealed class StoreTests : BackupTest
     [Fact]
     public async Task Jobs_SnapshotsExceedTheScratchSpace_StopByThemselves()
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "CONFIG SET rdbcompression no");
         await servers.SendAsync(0, "SETRANGE {b}large 5000000 x");
@@ -64,7 +64,7 @@ public sealed class StoreTests : BackupTest
     [InlineData("valkey-9.1.0")]
     public async Task Test_KeysAndFieldsHaveExpiredSinceTheBackup_Passes(string version)
     {
-        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 1, Token, version);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 1, Token, version);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET {b}key value EX 8");
         await servers.SendAsync(0, "HSETEX {b}hash EX 8 FIELDS 1 field value");
@@ -78,15 +78,15 @@ public sealed class StoreTests : BackupTest
 
     [Theory]
     [Trait("Category", "Soak")]
-    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Standalone)]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
+    [InlineData(BackupTopology.Cluster)]
     public Task Test_RecordsAFlippedByte_InOtherTopologies(BackupTopology topology) =>
         Test_RecordsAFlippedByte_ButNotAFailedDownload(topology, "a key");
 
     [Theory]
-    [InlineData(Twemproxy, null)]
-    [InlineData(Twemproxy, "a key\n")]
+    [InlineData(BackupTopology.Twemproxy, null)]
+    [InlineData(BackupTopology.Twemproxy, "a key\n")]
     public async Task Test_RecordsAFlippedByte_ButNotAFailedDownload(BackupTopology topology, string? key)
     {
         await using var servers = await BackedUpServers.StartAsync(topology, Token);
@@ -123,7 +123,7 @@ public sealed class StoreTests : BackupTest
     public async Task Test_KeysOfAModule_NeedItDeclared()
     {
         const string Module = "/usr/lib/redis/modules/redisearch.so";
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, $"MODULE LOAD {Module}");
         await servers.SendAsync(0, "FT.CREATE books SCHEMA title TEXT");
@@ -138,7 +138,7 @@ public sealed class StoreTests : BackupTest
     [Fact]
     public async Task Key_IsWrongOrEmpty_FailsWithoutShowingIt()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("\n");
         await pod.FailsAsync(RunCommand, "RI7003 ");
@@ -162,7 +162,7 @@ public sealed class StoreTests : BackupTest
     [InlineData(true)]
     public async Task Backup_DeletesOldOnes_ButNotTheTestedOneNorWhatIsNotItsOwn(bool isInS3)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await using var s3 = isInS3 ? await pod.UseS3Async() : null;
         var own = pod.Settings with { Keep = new(Last: 1) };
@@ -193,7 +193,7 @@ public sealed class StoreTests : BackupTest
     public async Task Key_PlainOrForgedBackups_AreRefused_AndDisplaceNoSignedOne()
     {
         const string Forged = "29990101T000000Z-aaaaaa";
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET planted 1");
         var plain = await pod.BackUpAsync();
@@ -236,7 +236,7 @@ public sealed class StoreTests : BackupTest
     [InlineData("", "target:another-bucket/orders", "NoSuchBucket")]
     public async Task Backup_TargetIsWrong_SaysWhy(string variable, string value, string reason)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await using var s3 = await pod.UseS3Async();
         if (variable == "")
@@ -259,7 +259,7 @@ public sealed class StoreTests : BackupTest
 
     private async Task KillBackupsAsync(int times)
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 3, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 3, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         // The size of the files matters here, and few keys are tested sooner.
         await servers.SendToMastersAsync("CONFIG SET rdbcompression no");

@@ -4,7 +4,6 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -21,7 +20,7 @@ public sealed class TargetTests : BackupTest
     [InlineData("a key")]
     public async Task OldBackupsAreUnreadable_TheyAreMarkedAndKept_AndAllElseGoesOn(string? key)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token) { ObeysPermissions = true };
         if (key is not null)
             pod.Encrypt(key);
@@ -78,7 +77,7 @@ public sealed class TargetTests : BackupTest
     [Fact]
     public async Task OldestBackupCannotBeDeleted_TheOthersAre_AndTheResultSaysSo()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token) { ObeysPermissions = true };
         var stuck = await pod.BackUpAsync();
         var expired = await pod.BackUpAsync();
@@ -102,7 +101,7 @@ public sealed class TargetTests : BackupTest
     [InlineData(true)]
     public async Task ThousandBackups_AreListed_AndTheLatestIsRestored(bool isInS3)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         var folder = $"{pod.Folder}/bucket/orders";
         pod.Settings = pod.Settings with { Target = folder };
@@ -123,7 +122,7 @@ public sealed class TargetTests : BackupTest
     [Fact]
     public async Task S3ServerHasItsOwnCa_WithoutItTheSettingIsNamed_WithItAllCommandsWork()
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         TestCertificates.Make(pod.Folder);
         await using var s3 = await pod.UseS3Async("--cert", $"{pod.Folder}/cert.pem", "--key", $"{pod.Folder}/key.pem");

@@ -5,7 +5,6 @@ using RedisInfra.Contract.Documents;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Contract.Backups.BackupLayout;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Backups;
 
@@ -17,15 +16,15 @@ public sealed class TestRestoreTests : BackupTest
     [Theory]
     [Trait("Category", "Soak")]
     [InlineData(BackupTopology.Sentinel)]
-    [InlineData(Cluster)]
-    [InlineData(Twemproxy)]
+    [InlineData(BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Twemproxy)]
     public Task DamagedValue_InOtherTopologies(BackupTopology topology) =>
         DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(topology, NewerServers.System);
 
     [NewerServersTheory(Valkey)]
-    [InlineData(Standalone, NewerServers.System)]
-    [InlineData(Standalone, "8.6")]
-    [InlineData(Standalone, Valkey)]
+    [InlineData(BackupTopology.Standalone, NewerServers.System)]
+    [InlineData(BackupTopology.Standalone, "8.6")]
+    [InlineData(BackupTopology.Standalone, Valkey)]
     public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(
         BackupTopology topology, string version)
     {
@@ -64,7 +63,7 @@ public sealed class TestRestoreTests : BackupTest
     [Fact]
     public async Task DeploymentCannotTakeTheBackup_OrTheTestBreaks_FailsAndKeepsTheEarlierResult()
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(1, "DEBUG POPULATE 60000");
         await servers.SendAsync(1, "MOVE key:1 3");
@@ -90,7 +89,7 @@ public sealed class TestRestoreTests : BackupTest
     [Fact]
     public async Task ShardsWithDifferentFunctions_FailLikeTheirRestore()
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         foreach (var shard in new[] { 0, 1 })
         {
@@ -109,7 +108,7 @@ public sealed class TestRestoreTests : BackupTest
         const string Encoding = "hash-max-listpack-entries 1000";
         const string Fill = "for i = 1, 250 do "
             + "for field = 1, 800 do redis.call('HSET', i, field, 1) end end";
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, $"CONFIG SET {Encoding}");
         await servers.SendAsync(0, [RespCommand.Create("EVAL", Fill, "0")]);

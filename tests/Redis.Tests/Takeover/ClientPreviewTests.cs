@@ -5,13 +5,13 @@ using System.Text;
 using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -26,8 +26,8 @@ public sealed class ClientPreviewTests : TakeoverFixture
     [InlineData("8.6")]
     public async Task Plan_WithoutAPassword_IgnoresRehearsalsAndHandshakes_ButNamesAnAdminClient(string version)
     {
-        await using var old = await StartAsync(Standalone, version);
-        await using var desired = await StartAsync(Standalone, "8.6");
+        await using var old = await StartAsync(BackupTopology.Standalone, version);
+        await using var desired = await StartAsync(BackupTopology.Standalone, "8.6");
         using var scene = new TakeoverScene(old, desired, Token);
         scene.Request = scene.Request with { Rehearse = true, AllowClientChanges = false };
         scene.Request.Target.Permissions = PermissionsOf("default", "+@all -@admin +role");
@@ -51,8 +51,8 @@ public sealed class ClientPreviewTests : TakeoverFixture
     [Fact]
     public async Task Plan_ADeclaredUserWithFewerCommands_OnlyRefusesWhatWorksToday()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         scene.Request.AllowClientChanges = false;
         scene.Request.Target.Logins = [LoginOf("default"), LoginOf("app")];
@@ -77,8 +77,8 @@ public sealed class ClientPreviewTests : TakeoverFixture
     public async Task Plan_ADeclaredUser_IsRefusedUnlessTheSourceAcceptsItsPassword(
         string rules, string passwords, string refusal)
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         scene.Request.AllowClientChanges = false;
         scene.Site.Logins = [new(LoginOf("app"), passwords.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
@@ -93,8 +93,8 @@ public sealed class ClientPreviewTests : TakeoverFixture
     [Fact]
     public async Task Plan_WiderRulesAndOtherSettings_AreNamed()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         var target = scene.Request.Target;
         await old.SendAsync(0, "ACL SETUSER app on >secret ~app:* +@read");

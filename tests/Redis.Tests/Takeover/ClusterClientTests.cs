@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
+using RedisInfra.Contract.Backups.Format;
 
 namespace Redis.Tests.Takeover;
 
@@ -9,8 +9,8 @@ public sealed class ClusterClientTests : TakeoverFixture
     [Fact]
     public async Task ClientReconnectsToOldMembersDuringItsRefresh_ItGoesOnAtTheTarget()
     {
-        await using var old = await StartAsync(Cluster);
-        await using var desired = await StartAsync(Cluster);
+        await using var old = await StartAsync(BackupTopology.Cluster);
+        await using var desired = await StartAsync(BackupTopology.Cluster);
         using var scene = new TakeoverScene(old, desired, Token);
         var oldPorts = CountingClient.PortsOf(old);
         await using var client = new ServiceClient
@@ -29,8 +29,8 @@ public sealed class ClusterClientTests : TakeoverFixture
     [Fact]
     public async Task ServiceIsSecondsLateOnTheClientsNode_TheClientGoesOnAtTheTarget()
     {
-        await using var old = await StartAsync(Cluster);
-        await using var desired = await StartAsync(Cluster);
+        await using var old = await StartAsync(BackupTopology.Cluster);
+        await using var desired = await StartAsync(BackupTopology.Cluster);
         using var scene = new TakeoverScene(old, desired, Token);
         var sinceSwitch = new Stopwatch();
         await using var client = new ServiceClient { ServicePort = LatePort };
@@ -52,8 +52,8 @@ public sealed class ClusterClientTests : TakeoverFixture
     [Fact]
     public async Task ClientOnlyKnowsAnOldMember_TheTakeoverEndsWithAWarning()
     {
-        await using var old = await StartAsync(Cluster);
-        await using var desired = await StartAsync(Cluster);
+        await using var old = await StartAsync(BackupTopology.Cluster);
+        await using var desired = await StartAsync(BackupTopology.Cluster);
         using var scene = new TakeoverScene(old, desired, Token);
         await using var client = new ServiceClient { ServicePort = () => old[0].Port };
         await client.StartAsync();

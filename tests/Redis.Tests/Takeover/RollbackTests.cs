@@ -8,7 +8,6 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -22,7 +21,7 @@ public sealed class RollbackTests : TakeoverFixture
     public async Task OldServersRestartWithOtherRolesAndSettings_TheyGetTheEarlierOnesBack()
     {
         await using var old = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
-        await using var desired = await StartAsync(Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         await old.SendAsync(0, "CONFIG SET min-replicas-max-lag 5 notify-keyspace-events Ex");
@@ -48,8 +47,8 @@ public sealed class RollbackTests : TakeoverFixture
     [InlineData(Valkey, true)]
     public async Task OldCluster_ServesItsKeysAgain_AndItsReplicasHaveThem(string version, bool restarts)
     {
-        await using var old = await BackedUpServers.StartAsync(Cluster, 3, 1, Token, version);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 1, Token, version);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         var before = await DigestAsync(old);
@@ -74,8 +73,8 @@ public sealed class RollbackTests : TakeoverFixture
     [Fact]
     public async Task OldMasterHasLostItsKeys_TheTargetServesAgain()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         await scene.Run.RunAsync(Token);
@@ -91,8 +90,8 @@ public sealed class RollbackTests : TakeoverFixture
     [Fact]
     public async Task RecordIsLost_IsRefused_AndTheTargetKeepsServing()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await scene.Run.RunAsync(Token);
         scene.Site.Record = null;
@@ -131,8 +130,8 @@ public sealed class RollbackTests : TakeoverFixture
     {
         for (var (steps, isKilled) = (0, true); isKilled; steps += 3)
         {
-            await using var old = await StartAsync(Standalone);
-            await using var desired = await StartAsync(Standalone);
+            await using var old = await StartAsync(BackupTopology.Standalone);
+            await using var desired = await StartAsync(BackupTopology.Standalone);
             using var scene = new TakeoverScene(old, desired, Token);
             await scene.Run.RunAsync(Token);
 

@@ -1,9 +1,9 @@
 using System.Net.Sockets;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Takeover.Sources;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -16,7 +16,7 @@ public sealed class SourceSurveyorTests : TakeoverFixture
     [Fact]
     public async Task Read_SlowUntilTheKeysAreMeasured_ReportsTheIdleRoundTrip()
     {
-        await using var old = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
         await old.SendAsync(0, "SET a 1");
         var seeds = ServerSeeds.From(new("") { Nodes = [$"127.0.0.1:{old[0].Port}"] }, PodDirectory.Empty);
         var source = await InstallationReader.ReadAsync(new(), seeds, Token);

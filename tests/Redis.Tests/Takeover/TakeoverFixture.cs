@@ -5,7 +5,6 @@ using RedisInfra.Admin.Takeover;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -24,7 +23,7 @@ public abstract class TakeoverFixture : IDisposable
 
     private protected Task<BackedUpServers> StartAsync(
         BackupTopology topology, string version = NewerServers.System) =>
-        BackedUpServers.StartAsync(topology, topology == Standalone ? 1 : 3, 0, Token, version);
+        BackedUpServers.StartAsync(topology, topology == BackupTopology.Standalone ? 1 : 3, 0, Token, version);
 
     private protected async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(
         '\n',

@@ -3,7 +3,6 @@ using Redis.Tests.Servers;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -13,10 +12,10 @@ public sealed class TakeoverTests : TakeoverFixture
     private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
 
     [NewerServersTheory(Valkey)]
-    [InlineData(Oldest, Standalone, "8.6", Cluster, false)]
-    [InlineData("8.6", Cluster, Oldest, Standalone, false)]
-    [InlineData("8.6", Cluster, Valkey, Twemproxy, true)]
-    [InlineData(Valkey, Cluster, "8.0", Cluster, true)]
+    [InlineData(Oldest, BackupTopology.Standalone, "8.6", BackupTopology.Cluster, false)]
+    [InlineData("8.6", BackupTopology.Cluster, Oldest, BackupTopology.Standalone, false)]
+    [InlineData("8.6", BackupTopology.Cluster, Valkey, BackupTopology.Twemproxy, true)]
+    [InlineData(Valkey, BackupTopology.Cluster, "8.0", BackupTopology.Cluster, true)]
     public async Task AnyShapeAndVersion_AfterARehearsal_HasEqualContents(
         string from, BackupTopology shape, string to, BackupTopology topology, bool inPieces)
     {
@@ -46,8 +45,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [InlineData(false)]
     public async Task KeyOfATypeThatTheEngineLacks_IsRefusedBeforeTheFence_AlsoIfNoSampleHasIt(bool isSampled)
     {
-        await using var old = await StartAsync(Standalone, "8.6");
-        await using var desired = await StartAsync(Standalone, Valkey);
+        await using var old = await StartAsync(BackupTopology.Standalone, "8.6");
+        await using var desired = await StartAsync(BackupTopology.Standalone, Valkey);
         using var scene = new TakeoverScene(old, desired, Token);
         if (isSampled)
             await AddVectorsAsync();
@@ -64,12 +63,12 @@ public sealed class TakeoverTests : TakeoverFixture
 
     /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
     [NewerServersTheory(NewerServers.Redis6)]
-    [InlineData(Standalone, Cluster)]
-    [InlineData(Cluster, Standalone)]
+    [InlineData(BackupTopology.Standalone, BackupTopology.Cluster)]
+    [InlineData(BackupTopology.Cluster, BackupTopology.Standalone)]
     public async Task Redis6_UnderLoad_HasEqualContents(BackupTopology shape, BackupTopology topology)
     {
         await using var old = await StartAsync(shape, NewerServers.Redis6);
-        await using var twin = await StartAsync(Standalone);
+        await using var twin = await StartAsync(BackupTopology.Standalone);
         await using var desired = await StartAsync(topology, "8.6");
         using var scene = new TakeoverScene(old, desired, Token);
         await Task.WhenAll(SampleData.FillAsync(old), SampleData.FillAsync(twin));
@@ -92,8 +91,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [Trait("Category", "Default")]
     public async Task ChangesThatTrackingMisses_AndOtherDatabases_AreCopiedInThePause()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         scene.BeforeTheFence(async () => Assert.DoesNotContain(
@@ -120,7 +119,7 @@ public sealed class TakeoverTests : TakeoverFixture
     public async Task SourceChangesAltogether_TheCopyStartsAgain(string command)
     {
         await using var old = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
-        await using var desired = await StartAsync(Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         var master = command == "FAILOVER" ? 1 : 0;
@@ -139,14 +138,14 @@ public sealed class TakeoverTests : TakeoverFixture
     }
 
     [Theory]
-    [InlineData(Standalone, 1)]
-    [InlineData(Cluster, 5)]
+    [InlineData(BackupTopology.Standalone, 1)]
+    [InlineData(BackupTopology.Cluster, 5)]
     public async Task KilledAtEachStepOfTheSwitch_TheNextRunFinishes_AndNoWriteIsLost(BackupTopology shape, int stride)
     {
         for (var (steps, isKilled) = (0, true); isKilled; steps += stride)
         {
             await using var old = await StartAsync(shape);
-            await using var desired = await StartAsync(Standalone);
+            await using var desired = await StartAsync(BackupTopology.Standalone);
             using var scene = new TakeoverScene(old, desired, Token);
             await using var client = Client(scene, old, desired);
 
@@ -163,8 +162,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [Fact]
     public async Task PoolOfANutcrackerFile_EachKeyComesFromOneShard_AndAllShardsAreFenced()
     {
-        await using var old = await StartAsync(Twemproxy);
-        await using var desired = await StartAsync(Cluster);
+        await using var old = await StartAsync(BackupTopology.Twemproxy);
+        await using var desired = await StartAsync(BackupTopology.Cluster);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendToMastersAsync([.. Enumerable.Range(0, 100).Select(i => RespCommand.Create("INCR", $"{i}:key"))]);
 
@@ -179,8 +178,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [Fact]
     public async Task SourceOnlySpeaksTls_IsTakenOverWithTheFilesOfItsSecret()
     {
-        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, hasTls: true);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         scene.Site.Source = new() { Tls = TlsSettings.FromSecret(old.TlsFiles.ToDictionary()) };
@@ -193,7 +192,7 @@ public sealed class TakeoverTests : TakeoverFixture
     [Fact]
     public async Task TargetsReplicaIsDisconnected_TheSourceIsOnlyFencedWhenItHasTheKeys()
     {
-        await using var old = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
         await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
@@ -217,9 +216,9 @@ public sealed class TakeoverTests : TakeoverFixture
     [Fact]
     public async Task AfterTheSwitch_NothingIsCopiedAgain_EvenWithoutTheRecord()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
-        await using var third = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
+        await using var third = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         using var second = new TakeoverScene(old, third, Token);
         await old.SendAsync(0, "SET a old");
@@ -249,8 +248,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [InlineData("-config -client -hello")]
     public async Task ManagedSource_NeedsStoppedWriters_AndChecksThat(string blocked)
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Cluster);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Cluster);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         await old.SendAsync(0, $"ACL SETUSER cloud on >secret ~* &* +@all {blocked}");
@@ -268,8 +267,8 @@ public sealed class TakeoverTests : TakeoverFixture
     [Fact]
     public async Task TargetHasKeysOrTooLittleMemory_OrTheSourceHasOpenSlots_NothingIsSwitched()
     {
-        await using var old = await StartAsync(Cluster);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Cluster);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         await desired.SendAsync(0, "SET mine 1");

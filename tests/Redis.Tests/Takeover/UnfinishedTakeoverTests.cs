@@ -4,7 +4,6 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Contract.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 
@@ -19,8 +18,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [InlineData("SET precious 1;SAVE;restart", "has restarted")]
     public async Task ClientWritesToTheTargetAfterAKilledCopy_ItsKeyIsNotDeleted(string steps, string reason)
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         Assert.True(await scene.KillAsync(0));
@@ -44,7 +43,7 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [Fact]
     public async Task TargetFailsOverAfterAKilledCopy_ItsKeysAreNotDeleted()
     {
-        await using var old = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
         await using var desired = await BackedUpServers.StartAsync(BackupTopology.Sentinel, 1, 1, Token);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
@@ -61,8 +60,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [Trait("Category", "Default")]
     public async Task CopyFailsAfterItHasRebuiltKeys_TheNextOneTellsItsOwnWritesFromAClients()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await SampleData.FillAsync(old);
         await desired.SendAsync(0, "CONFIG SET maxmemory 7mb appendonly no");
@@ -81,8 +80,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [Fact]
     public async Task GivenUpWhileFenced_TheSourceIsAsItWas()
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         var settings = await SettingsAsync(old);
         for (var steps = 1; await SettingsAsync(old) == settings; steps++)
@@ -97,8 +96,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     public async Task TargetWithoutKeys_IsRefusedForALibraryOfAUser_ButNotForANote()
     {
         const string Library = "#!lua name=mine\nredis.register_function('mine', function() end)";
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await old.SendAsync(0, "SET a 1");
         await desired.SendAsync(0, [RespCommand.Create("FUNCTION", "LOAD", Library), ServerMarker.Move.Write("note")]);
@@ -116,8 +115,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [InlineData("-config")]
     public async Task GivenUpWhileTheFenceCannotBeLifted_KeepsTheRecord_AndTheNextRunLiftsIt(string rule)
     {
-        await using var old = await StartAsync(Standalone);
-        await using var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        await using var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await scene.Run.RunAsync(Token);
         await ReconnectedAsync(desired, "FUNCTION DELETE redisinfra_takeover");
@@ -139,8 +138,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     [Fact]
     public async Task DestroyedDuringTheSwitch_KeepsTheRecordUntilItIsRolledBack()
     {
-        await using var old = await StartAsync(Standalone);
-        var desired = await StartAsync(Standalone);
+        await using var old = await StartAsync(BackupTopology.Standalone);
+        var desired = await StartAsync(BackupTopology.Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await using (desired)
             await scene.Run.RunAsync(Token);
