@@ -1,4 +1,4 @@
-using Lab.Tests.Changes;
+using Lab.Tests.Rollout;
 using Lab.Tests.Security;
 using Lab.Tests.Twemproxy;
 using Lab.Tests.Walk;

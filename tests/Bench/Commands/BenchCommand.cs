@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Bench.Cluster;
 using RedisInfra.Cli.Common;
 using Spectre.Console;
 

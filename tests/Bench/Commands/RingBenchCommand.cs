@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using RedisInfra.Bench.Rings;
+using RedisInfra.Bench.Twemproxy;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using RedisInfra.Bench.Slots;
+using RedisInfra.Bench.Cluster;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Lab.Tests.Scaling;
 using Lab.Tests.Storage;
 using RedisInfra.Agent.Events.Planning;
 using RedisInfra.Contract.Events;

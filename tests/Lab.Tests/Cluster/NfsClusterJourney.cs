@@ -1,4 +1,3 @@
-using Lab.Tests.Scaling;
 using RedisInfra.Cli.Common;
 
 namespace Lab.Tests.Cluster;

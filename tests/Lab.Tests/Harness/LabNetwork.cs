@@ -1,4 +1,3 @@
-using Lab.Tests.Api;
 using RedisInfra.Kubernetes;
 
 namespace Lab.Tests.Harness;

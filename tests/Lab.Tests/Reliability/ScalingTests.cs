@@ -1,4 +1,4 @@
-using Lab.Tests.Scaling;
+using Lab.Tests.Cluster;
 
 namespace Lab.Tests.Reliability;
 

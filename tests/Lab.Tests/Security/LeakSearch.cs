@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Provider.Health;
 
 namespace Lab.Tests.Security;

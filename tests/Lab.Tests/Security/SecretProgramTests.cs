@@ -1,4 +1,4 @@
-using Lab.Tests.Changes;
+using Lab.Tests.Rollout;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;

@@ -1,4 +1,4 @@
-using Lab.Tests.Changes;
+using Lab.Tests.Rollout;
 using Pulumi;
 using RedisInfra.Components;
 

@@ -1,6 +1,5 @@
 using System.Text;
-using Redis.Tests.Agents;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;

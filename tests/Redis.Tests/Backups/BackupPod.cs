@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using Redis.Tests.Agents;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;

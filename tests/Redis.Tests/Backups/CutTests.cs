@@ -1,5 +1,5 @@
-using Redis.Tests.Migration;
-using Redis.Tests.Servers;
+using Redis.Tests.Cluster.Migration;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Twemproxy;

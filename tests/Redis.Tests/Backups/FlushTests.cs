@@ -1,8 +1,7 @@
 using System.Text;
-using Redis.Tests.Agents;
-using Redis.Tests.ClusterMembers;
-using Redis.Tests.SentinelSets;
-using Redis.Tests.Servers;
+using Redis.Tests.Cluster;
+using Redis.Tests.Harness;
+using Redis.Tests.Sentinel;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;

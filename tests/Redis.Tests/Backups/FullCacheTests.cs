@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
-using Redis.Tests.Agents;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Agent.Backups.Planning;
 using RedisInfra.Components;
 using RedisInfra.Contract.Backups;

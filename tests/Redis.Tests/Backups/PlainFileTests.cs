@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Backups.Format;
 using static RedisInfra.Contract.Backups.BackupLayout;
 

@@ -1,4 +1,4 @@
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Backups;

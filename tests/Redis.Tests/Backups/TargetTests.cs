@@ -1,5 +1,5 @@
 using System.Runtime.Versioning;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Documents;

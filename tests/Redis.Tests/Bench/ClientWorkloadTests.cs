@@ -1,5 +1,5 @@
 using System.Net;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Bench.Workload;

@@ -1,3 +1,4 @@
+using RedisInfra.Bench.Cluster;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Bench;

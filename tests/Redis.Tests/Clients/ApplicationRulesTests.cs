@@ -1,5 +1,4 @@
-using Redis.Tests.Agents;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;
 using RedisInfra.Redis.Resp;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
-using Redis.Tests.Ring;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
+using Redis.Tests.Twemproxy;
 using RedisInfra.Cli.Common;
 using RedisInfra.Components;
 using RedisInfra.Provider.Security;

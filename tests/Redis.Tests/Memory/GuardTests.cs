@@ -1,5 +1,4 @@
-using Redis.Tests.Agents;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Agent.Memory.Planning;
 using RedisInfra.Components;
 using RedisInfra.Contract.Memory;

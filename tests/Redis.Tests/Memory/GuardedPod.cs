@@ -1,4 +1,4 @@
-using Redis.Tests.Agents;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Memory;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Info;

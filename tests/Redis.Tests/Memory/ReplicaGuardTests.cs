@@ -1,6 +1,6 @@
-using Redis.Tests.Agents;
-using Redis.Tests.ClusterMembers;
-using Redis.Tests.SentinelSets;
+using Redis.Tests.Cluster;
+using Redis.Tests.Harness;
+using Redis.Tests.Sentinel;
 using RedisInfra.Components;
 
 namespace Redis.Tests.Memory;

@@ -1,4 +1,4 @@
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;

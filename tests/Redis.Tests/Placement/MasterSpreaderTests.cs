@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Redis.Tests.Agents;
-using Redis.Tests.ClusterMembers;
+using Redis.Tests.Cluster;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Components;

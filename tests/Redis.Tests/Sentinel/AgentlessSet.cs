@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi.Experimental;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;

@@ -1,4 +1,4 @@
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;

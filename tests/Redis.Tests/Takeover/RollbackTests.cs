@@ -1,5 +1,5 @@
 using Redis.Tests.Backups;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Bench.Takeover;
 using RedisInfra.Contract.Backups.Format;

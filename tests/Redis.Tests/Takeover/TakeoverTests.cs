@@ -1,5 +1,5 @@
 using Redis.Tests.Backups;
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Resp;

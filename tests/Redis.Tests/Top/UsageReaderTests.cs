@@ -1,4 +1,4 @@
-using Redis.Tests.Servers;
+using Redis.Tests.Harness;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Top;
 using RedisInfra.Model.Top;

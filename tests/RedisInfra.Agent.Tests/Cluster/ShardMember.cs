@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Commands;
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Contract.Pods;

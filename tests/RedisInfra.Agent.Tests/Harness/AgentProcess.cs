@@ -1,5 +1,5 @@
 using System.Text;
-using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 using RedisInfra.Agent.Events;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;

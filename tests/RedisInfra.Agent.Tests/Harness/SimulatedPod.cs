@@ -1,5 +1,5 @@
 using System.Net;
-using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Commands;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;

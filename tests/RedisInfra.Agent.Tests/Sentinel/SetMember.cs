@@ -1,5 +1,5 @@
 using System.Text;
-using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Commands;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;

@@ -1,4 +1,4 @@
-using RedisInfra.Admin.Tests.Simulation.Commands;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Commands;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Contract.Pods;

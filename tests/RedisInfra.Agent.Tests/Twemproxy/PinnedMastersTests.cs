@@ -1,5 +1,5 @@
 using System.Net;
-using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Agent.Tests.Sentinel;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 using RedisInfra.Agent.Adapters;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;

@@ -1,7 +1,7 @@
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Tests.Deployed;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Deployed;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Deployed;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 
 namespace RedisInfra.Cli.Tests.Report;
 

@@ -3,7 +3,7 @@ using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Deployed;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Cli.Tests.Status;

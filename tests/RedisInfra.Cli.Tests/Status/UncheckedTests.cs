@@ -8,7 +8,7 @@ using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Deployed;
-using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Rules;

@@ -3,6 +3,7 @@ using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;
+using RedisInfra.Model.Tests.Takeover.Planning;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Takeover;

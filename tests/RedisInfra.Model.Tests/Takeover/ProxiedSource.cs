@@ -3,6 +3,7 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
+using RedisInfra.Model.Tests.Takeover.Planning;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Takeover;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
+using RedisInfra.Model.Tests.Takeover.Planning;
 
 namespace RedisInfra.Model.Tests.Takeover;
 

@@ -10,7 +10,7 @@ using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Provider.Tests.Bags;
+using static RedisInfra.Provider.Tests.Harness.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
 

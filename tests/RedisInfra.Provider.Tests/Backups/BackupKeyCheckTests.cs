@@ -9,7 +9,7 @@ using RedisInfra.Contract.Documents;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
-using static RedisInfra.Provider.Tests.Bags;
+using static RedisInfra.Provider.Tests.Harness.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
 

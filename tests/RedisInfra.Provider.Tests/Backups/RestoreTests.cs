@@ -11,7 +11,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Provider.Tests.Bags;
+using static RedisInfra.Provider.Tests.Harness.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
 

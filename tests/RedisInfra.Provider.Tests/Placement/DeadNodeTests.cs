@@ -20,7 +20,7 @@ using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Ring;
-using static RedisInfra.Provider.Tests.TopologyBags;
+using static RedisInfra.Provider.Tests.Harness.TopologyBags;
 
 namespace RedisInfra.Provider.Tests.Placement;
 

@@ -1,9 +1,0 @@
-using RedisInfra.Redis.Resp;
-
-namespace Redis.Tests.Persistence;
-
-/// <summary>A server that takes commands from its default user.</summary>
-internal interface IServer
-{
-    Task<RespValue[]> SendAsync(CancellationToken cancellationToken, params RespCommand[] commands);
-}

@@ -1,9 +1,0 @@
-namespace Redis.Tests.Servers;
-
-/// <summary>A test with Redis 8 and Valkey 9; skipped, with the reason, where they aren't.</summary>
-[AttributeUsage(AttributeTargets.Method)]
-public sealed class NewerServersTheoryAttribute : TheoryAttribute
-{
-    /// <param name="version">A version that only exists where micromamba does; null for the others.</param>
-    public NewerServersTheoryAttribute(string? version = null) => Skip = NewerServers.WhyNot(version);
-}

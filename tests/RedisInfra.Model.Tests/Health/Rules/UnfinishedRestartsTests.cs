@@ -1,0 +1,18 @@
+using RedisInfra.Model.Health.Rules;
+
+namespace RedisInfra.Model.Tests.Health.Rules;
+
+public sealed class UnfinishedRestartsTests
+{
+    [Fact]
+    public void Find_AnInterruptedUpdateHasLeftAPod_NamesIt()
+    {
+        var deployment = new TestDeployment();
+        Assert.Empty(UnfinishedRestarts.Find(deployment.Seen));
+
+        deployment.ChangePod(0, pod => pod with { IsOutdated = true });
+
+        var finding = Assert.Single(UnfinishedRestarts.Find(deployment.Seen));
+        Assert.Matches($"^RI4909 .* older template: {deployment.Pod(0).Name}\\.", $"{finding.Message}");
+    }
+}
