@@ -4,15 +4,16 @@ using RedisInfra.Runner.Testing;
 
 namespace RedisInfra.Cli.Tests.Runner;
 
-/// <summary>The main tests and the features together are all tests. The table is in Features.cs.</summary>
+/// <summary>The main tests and the features together are all tests.</summary>
 public class FeaturesTests
 {
-    [Fact]
-    public void Folder_Always_IsNamedOnce()
-    {
-        var folders = Features.All.SelectMany(feature => feature.Folders).ToList();
-        Assert.Equal(folders.Distinct(), folders);
-    }
+    [Theory]
+    [InlineData("cluster", true)]
+    [InlineData("migration", true)]
+    [InlineData("harness", false)]
+    [InlineData("reliability", false)]
+    public void Names_FolderAtAnyDepth_IsAFeatureUnlessItOnlyHasHelpersOrSoakTests(string folder, bool isFeature) =>
+        Assert.Equal(isFeature, Features.Names.Contains(folder));
 
     [Fact]
     public void Suites_Together_HaveEveryTestProjectOnce()
@@ -52,7 +53,7 @@ public class FeaturesTests
             Regex.Match(File.ReadAllText(file), "^namespace (.+);", RegexOptions.Multiline).Groups[1].Value).ToList();
 
         Assert.NotEmpty(namespaces);
-        Assert.DoesNotContain(namespaces, name => Features.FindForTest($"{name}.") is null);
+        Assert.All(namespaces, name => Assert.Contains(Features.FindForClass($"{name}.AnyTests"), Features.Names));
     }
 
     private static IEnumerable<string> Sources(IEnumerable<string> folders) => folders

@@ -20,7 +20,7 @@ public class TestCommandTests
 
     [Theory]
     [InlineData(nameof(TestCommandTests))]
-    [InlineData("FullyQualifiedName~Testing.testcommand")]
+    [InlineData("FullyQualifiedName~Runner.testcommandtests")]
     public void InProjectsWith_AName_LeavesOutOtherProjectsAndTheirServers(string filter)
     {
         var plan = TestPlan.All.InProjectsWith(filter, Repository.Root);
@@ -42,7 +42,7 @@ public class TestCommandTests
 
         Assert.False(plan.IsQuick);
         Assert.All([Suite.Unit, Suite.Redis, Suite.Lab], suite =>
-            Assert.Matches(@"~\.Tests\.Zookeeper\..*\|.*~\.Tests\.Backups\.", plan.Filters[suite]));
+            Assert.Matches(@"~\.backups\..*\|.*~\.zookeeper\.", plan.Filters[suite]));
     }
 
     [Fact]
@@ -51,6 +51,10 @@ public class TestCommandTests
         var parsed = TestCommand.Create(Terminal.Plain(TextWriter.Null)).Parse("backup");
 
         var error = Assert.Single(parsed.Errors).Message;
-        Assert.All(Features.All, feature => Assert.Contains(feature.Description, error));
+        Assert.All(Features.Names, name => Assert.Contains(name, error));
     }
+
+    [Fact]
+    public void Parse_FeatureSpelledAsItsFolder_IsAccepted() =>
+        Assert.Empty(TestCommand.Create(Terminal.Plain(TextWriter.Null)).Parse("Backups").Errors);
 }

@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Tests.Runner;
 public class TestReportTests
 {
     private static readonly TestResult s_passed =
-        new("Redis.Tests.Ring.MoveTests.Run(share: 0.5)", TestOutcome.Passed, TimeSpan.FromSeconds(65));
+        new("Redis.Tests.Twemproxy.MoveTests.Run(share: 0.5)", TestOutcome.Passed, TimeSpan.FromSeconds(65));
 
     [Fact]
     public void Durations_Always_AreAddedUpByFeatureAndByClass()
@@ -13,7 +13,7 @@ public class TestReportTests
         var report = new TestReport([new(Suite.Redis, [s_passed, s_passed])], isCi: false);
 
         Assert.Contains("    2:10 twemproxy", report.Durations());
-        Assert.Contains("    2:10 Redis.Tests.Ring.MoveTests", report.Durations());
+        Assert.Contains("    2:10 Redis.Tests.Twemproxy.MoveTests", report.Durations());
     }
 
     [Theory]
@@ -24,7 +24,7 @@ public class TestReportTests
         var skipped = TestResult.Skipped(s_passed.Name, "No server.");
         var report = new TestReport([new(Suite.Redis, [s_passed, skipped])], isCi);
 
-        Assert.Contains("skipped: 1 test in Redis.Tests.Ring.MoveTests: No server.", report.Conclusion());
+        Assert.Contains("skipped: 1 test in Redis.Tests.Twemproxy.MoveTests: No server.", report.Conclusion());
         Assert.Equal(hasPassed, report.HasPassed);
         Assert.Equal("1 passed, 0 failed, 1 skipped", report.Conclusion().Last());
     }

@@ -1,51 +1,39 @@
+using RedisInfra.Cli.Common;
+
 namespace RedisInfra.Runner.Testing;
 
-/// <summary>The table of features. Together with the main tests, they have all tests except soak tests.</summary>
+/// <summary>A feature is the name of a folder with tests, in any test project and at any depth.</summary>
 internal static class Features
 {
-    public static IReadOnlyList<Feature> All { get; } =
+    private const string SoakTrait = """[Trait("Category", "Soak")]""";
+
+    /// <summary>In lower case. A folder with only helpers or soak tests is left out: it would run nothing.</summary>
+    public static IReadOnlyList<string> Names { get; } =
     [
-        new("cluster", "how a Redis Cluster forms, fails over and heals",
-            [
-                "Cluster", "ClusterMembers", "ClusterNodes", "Commands", "Discovery", "Formation", "Repair", "Slots",
-                "Verification",
-            ]),
-        new("scaling", "adding and removing the shards of a cluster, and moving slots",
-            ["Scaling", "Bench", "ClusterResources", "Kills", "Migration", "Rebalancing", "Removal", "Simulation"]),
-        new("sentinel", "Sentinel sets and their proxies", ["Sentinel", "SentinelSets"]),
-        new("twemproxy", "pools, their proxies, and changes of a ring", ["Twemproxy", "Proxies", "Ring", "Rings"]),
-        new("zookeeper", "ZooKeeper ensembles", ["Zookeeper"]),
-        new("backups", "backups and restores", ["Backups"]),
-        new("takeover", "taking over an existing Redis", ["Takeover"]),
-        new("versions", "versions of Redis and Valkey, modules, and client libraries",
-            ["Versions", "Client", "Clients", "Connection", "Documents", "Info", "Resp"]),
-        new("monitoring", "exporters, alerts and the dashboard", ["Monitoring"]),
-        new("storage", "volumes, data folders and persistence, and standalone servers",
-            ["Storage", "Files", "Lifecycle", "Persistence", "Standalone"]),
-        new("changes", "restarts in order, checks of the data, drift, and costs",
-            ["Changes", "Cost", "Previews", "Rollout", "Stopping"]),
-        new("health", "status, top, report, and changes that were made without Pulumi",
-            ["Health", "Report", "Status", "Top"]),
-        new("events", "the history of failovers, restarts and decisions", ["Events"]),
-        new("nodes", "placement over nodes and zones, and their failures", ["Placement"]),
-        new("agents", "pods and their agents",
-            ["Agents", "Adapters", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
-        new("memory", "the memory guard", ["Memory"]),
-        new("security", "TLS, users, passwords, and access over the network",
-            ["Security", "Network", "Secrets", "Users"]),
-        new("engine", "the command line, the Pulumi engine and its stand-ins",
-            ["Engine", "Deploy", "Help", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
-        new("packages", "the release, the examples, and other languages",
-            ["Packages", "Construction", "Languages", "Examples", "examples"]),
-        new("upgrades", "from one version of RedisInfra to the next, and back", ["Upgrades"]),
-        new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
-            ["Api", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
+        .. Suite.FastestFirst.SelectMany(suite => suite.FindProjects(Repository.Root))
+            .SelectMany(FoldersWithTests)
+            .Select(folder => folder.ToLowerInvariant())
+            .Distinct()
+            .Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>The feature that runs a test, or null. The first folder below the test's project decides.</summary>
-    public static Feature? FindForTest(string fullName) =>
-        All.FirstOrDefault(feature => feature.Folders.Any(folder => fullName.Contains(NamespacePart(folder))));
+    /// <summary>The first folder below the project of a test class; null if the class is in no folder.</summary>
+    public static string? FindForClass(string fullName) =>
+        fullName.Split('.').SkipWhile(part => part != "Tests").ToList() is [_, var folder, _, ..]
+            ? folder.ToLowerInvariant()
+            : null;
 
-    /// <summary>What the full names of all tests in a folder contain.</summary>
-    public static string NamespacePart(string folder) => $".Tests.{folder}.";
+    /// <summary>Namespaces follow folders, and the filters of <c>dotnet test</c> ignore case.</summary>
+    public static string FilterFor(string name) => $"FullyQualifiedName~.{name}.";
+
+    private static IEnumerable<string> FoldersWithTests(string project) =>
+        from folder in Directory.EnumerateDirectories(project)
+        where Path.GetFileName(folder) is not ("bin" or "obj" or "Harness")
+        from file in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
+        where IsTestClass(file) && !File.ReadLines(file).Contains(SoakTrait)
+        from name in Path.GetRelativePath(project, file).Split(Path.DirectorySeparatorChar).SkipLast(1)
+        select name;
+
+    private static bool IsTestClass(string file) =>
+        file.EndsWith("Tests.cs", StringComparison.Ordinal) || file.EndsWith("Journey.cs", StringComparison.Ordinal);
 }

@@ -13,13 +13,13 @@ internal static class TestCommand
     [
         new("unit", "the quick unit tests, without servers", TestPlan.Unit),
         new("main", "what continuous integration runs, with all five topologies", TestPlan.Main),
-        .. Features.All.Select(feature => new Choice(feature.Name, feature.Description, TestPlan.ForFeature(feature))),
         new("all", "everything except soak tests", TestPlan.All),
         new("soak", "long simulations, and the same faults again and again: hours", TestPlan.Soak),
     ];
 
     private static string ListOfChoices =>
-        string.Join('\n', s_choices.Select(choice => $"  {choice.Name,-11} {choice.Description}"));
+        string.Join('\n', s_choices.Select(choice => $"  {choice.Name,-5} {choice.Description}"))
+        + $"\nor features, which are the names of test folders: {string.Join(", ", Features.Names)}";
 
     public static Command Create(IAnsiConsole console)
     {
@@ -57,11 +57,13 @@ internal static class TestCommand
         if (names.Length == 0)
             return filter is null ? TestPlan.Quick : TestPlan.All.Where(filter);
 
-        var plan = s_choices.Where(choice => names.Contains(choice.Name))
-            .Select(choice => choice.Plan)
-            .Aggregate((first, second) => first.Union(second));
+        var plan = names.Select(PlanFor).Aggregate((first, second) => first.Union(second));
         return filter is null ? plan : plan.Where(filter);
     }
+
+    private static TestPlan PlanFor(string name) =>
+        s_choices.FirstOrDefault(choice => choice.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.Plan
+        ?? TestPlan.ForFeature(name);
 
     private static Argument<string[]> CreateNames()
     {
@@ -72,7 +74,8 @@ internal static class TestCommand
         };
         names.Validators.Add(result =>
         {
-            var unknown = result.Tokens.Select(token => token.Value).Except(s_choices.Select(choice => choice.Name));
+            var known = s_choices.Select(choice => choice.Name).Concat(Features.Names);
+            var unknown = result.Tokens.Select(token => token.Value).Except(known, StringComparer.OrdinalIgnoreCase);
             if (unknown.FirstOrDefault() is { } name)
                 result.AddError($"There are no tests named \"{name}\". Choose from:\n{ListOfChoices}");
         });

@@ -37,9 +37,9 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
     /// The tests in the folders of a feature, and all quick unit tests, because many of them, such as the snapshots
     /// of manifests, cover several features at once.
     /// </summary>
-    public static TestPlan ForFeature(Feature feature)
+    public static TestPlan ForFeature(string name)
     {
-        var filter = $"{InFolders(feature)}&{NotSoak}";
+        var filter = $"{Features.FilterFor(name)}&{NotSoak}";
         return Create(filter, filter).Union(Unit);
     }
 
@@ -91,12 +91,6 @@ internal sealed record TestPlan(IReadOnlyDictionary<Suite, string> Filters)
 
     public TestPlan Without(Suite suite) =>
         this with { Filters = Filters.Where(pair => pair.Key != suite).ToDictionary() };
-
-    private static string InFolders(Feature feature)
-    {
-        var conditions = feature.Folders.Select(folder => $"FullyQualifiedName~{Features.NamespacePart(folder)}");
-        return $"({string.Join('|', conditions)})";
-    }
 
     private static TestPlan Create(string unitFilter, string serverFilter) => new(new Dictionary<Suite, string>
     {

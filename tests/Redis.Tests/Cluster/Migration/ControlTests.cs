@@ -107,7 +107,7 @@ public sealed class ControlTests
 
     /// <summary>
     /// kill -9 of our process after any command, and in the middle of a pipeline. More of them:
-    /// REDISINFRA_KILLS=50 ./redisinfra test scaling.
+    /// REDISINFRA_KILLS=50 ./redisinfra test migration.
     /// </summary>
     [Fact]
     public async Task RunAsync_KilledAnywhere_TheNextRunFinishes()

@@ -5,7 +5,7 @@ namespace Redis.Tests.Cluster.Migration;
 /// <summary>
 /// kill -9 of <c>redisinfra cluster rebalance</c> and <c>drain --keep</c> at drawn points, under a client workload;
 /// some of the runs that resume are killed, too. Few in CI; the whole count:
-/// REDISINFRA_ALL_KILLS=1 ./redisinfra test scaling.
+/// REDISINFRA_ALL_KILLS=1 ./redisinfra test migration.
 /// </summary>
 public sealed class ProcessKillTests(ITestOutputHelper output)
 {

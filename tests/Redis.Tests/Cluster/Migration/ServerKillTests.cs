@@ -10,7 +10,7 @@ namespace Redis.Tests.Cluster.Migration;
 /// <summary>
 /// kill -9 of a server that slots leave or go to, at drawn points of a move; its replica takes over, it comes back
 /// with its data or without, and a run after that finishes. Few in CI; the whole count:
-/// REDISINFRA_ALL_KILLS=1 ./redisinfra test scaling.
+/// REDISINFRA_ALL_KILLS=1 ./redisinfra test migration.
 /// </summary>
 public sealed class ServerKillTests(ITestOutputHelper output)
 {
