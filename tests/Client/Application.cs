@@ -34,7 +34,7 @@ internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
 
     /// <summary>Connects, and starts to write, or goes on with the new connection.</summary>
     /// <param name="connectionString">The connection string.</param>
-    /// <param name="authority">The file with the authority to trust; null for none.</param>
+    /// <param name="authority">The file with the CA to trust; null for none.</param>
     /// <param name="own">The file with the own certificate and its key; null for none.</param>
     public async Task ConnectAsync(string connectionString, string? authority, string? own)
     {

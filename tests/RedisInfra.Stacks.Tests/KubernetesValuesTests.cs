@@ -46,7 +46,7 @@ public sealed class KubernetesValuesTests
     }
 
     [Fact]
-    public async Task Pod_WithMistakes_HasAllWithTheirPlaces()
+    public async Task Pod_WithMistakes_ReportsAllWithTheirPaths()
     {
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => Stack.ReadAsync("""
             { "orders": { "pod": {

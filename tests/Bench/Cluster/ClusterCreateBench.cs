@@ -11,7 +11,7 @@ namespace RedisInfra.Bench.Cluster;
 /// </summary>
 public static class ClusterCreateBench
 {
-    /// <summary>The sizes of the published figures, in nodes.</summary>
+    /// <summary>The sizes of the published results, in nodes.</summary>
     public static IReadOnlyList<int> DefaultSizes { get; } = [6, 12];
 
     /// <summary>A new master refuses writes for its first 2 s; both begin after that.</summary>

@@ -45,7 +45,7 @@ internal sealed class IdleBench(TimeSpan time)
         }
         finally
         {
-            // Whatever happened. Without the first, members would hand over to one another for minutes.
+            // Whatever happened. Without the first, members would switch over to one another for minutes.
             await KubectlAsync(
                 ["delete", "statefulset,deployment,pod", "-n", Namespace, "--all", "--now"], CancellationToken.None);
             await KubectlAsync(["delete", "namespace", Namespace], CancellationToken.None);

@@ -121,7 +121,7 @@ internal sealed partial class CliProject
     /// <summary>The folder of a pod's volume on this machine.</summary>
     public async Task<string> VolumeAsync(string pod, string deployment = Deployment)
     {
-        // The claim of a single server has the name of the deployment.
+        // The PVC of a single server has the name of the deployment.
         var volume = await KubectlAsync(
             "get", "pvc", $"data-{pod}", $"{deployment}-data", "--ignore-not-found", "-o", "jsonpath={..volumeName}");
         return await KubectlAsync("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");

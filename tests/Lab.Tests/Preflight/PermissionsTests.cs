@@ -32,7 +32,7 @@ public sealed class PermissionsTests : ProjectFixture
     };
 
     [LabFact]
-    public async Task Read_UserWithFewRights_MissingOnesAreFindingsAndUnreadableFactsAreNot()
+    public async Task Read_UserWithFewPermissions_MissingOnesAreFindingsAndUnreadableFactsAreNot()
     {
         await using var user = await RestrictedUser.WithAsync(Project.Place, Few);
 
@@ -54,7 +54,7 @@ public sealed class PermissionsTests : ProjectFixture
     }
 
     [LabFact]
-    public async Task Up_UserWithFewRights_IsToldAllThatAreMissingAndNothingIsMade()
+    public async Task Up_UserWithFewPermissions_ListsAllMissingOnesAndCreatesNothing()
     {
         await using var user = await RestrictedUser.WithAsync(Project.Place, Few);
         Project.Environment["KUBECONFIG"] = user.Kubeconfig;

@@ -109,7 +109,7 @@ public sealed class ReadinessTests(LabNamespace ns) : IClassFixture<LabNamespace
     }
 
     [LabFact]
-    public async Task WaitAsync_ClaimThatWaitsForItsFirstConsumer_IsReadyAtOnce()
+    public async Task WaitAsync_PvcThatWaitsForItsFirstConsumer_IsReadyAtOnce()
     {
         var claim = Manifests.Parse("""
             {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"later"},"spec":{

@@ -41,7 +41,7 @@ public sealed class FaultTests : ClusterTrial
     [LabTheory]
     [InlineData("a master's process is stopped for 30 s", false)]
     [InlineData("a master's link is cut for 30 s", true)]
-    public Task Master_SilentForAWhile_Heals(string fault, bool isLink) =>
+    public Task Master_UnreachableForAWhile_Heals(string fault, bool isLink) =>
         ThroughAsync($"fault: {fault}", NotReplicated, async () =>
         {
             var master = await Project.UidAsync(await MasterAsync());

@@ -70,7 +70,7 @@ public sealed class SentinelJourney(Journey.State state) : Journey(state)
         await using (await PodFaults.CutLinkAsync(await Project.UidAsync(master)))
         {
             await Set.AnotherMasterAsync(master);
-            // This has no time limit: without a proxy, StackExchange.Redis is slow to give up a silent master.
+            // This has no time limit: without a proxy, StackExchange.Redis is slow to give up a hung master.
             await HasItsKeysAsync(bySentinels, mayBeLost: NotReplicated);
         }
 

@@ -223,7 +223,7 @@ public sealed class CutTests : BackupTest
     }
 
     [Fact]
-    public async Task Backup_DuringThePauseOfAHandover_DoesNotEndIt()
+    public async Task Backup_DuringThePauseOfASwitchover_DoesNotEndIt()
     {
         await using var servers = await BackedUpServers.StartAsync(
             BackupTopology.Twemproxy, shards: 2, replicas: 0, Token);

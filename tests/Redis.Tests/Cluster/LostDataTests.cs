@@ -51,7 +51,7 @@ public sealed class LostDataTests
         await pods.HasAllAsync();
     }
 
-    /// <summary>After a handover, the snapshot of the new master is of an earlier history than its writes.</summary>
+    /// <summary>After a switchover, the new master's snapshot has an earlier history than its writes.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -232,7 +232,7 @@ public sealed class LostDataTests
         Assert.False((await pods.FormAsync()).IsAdopted);
     }
 
-    /// <summary>Nobody can tell whether the shard has data as long as one of it is silent.</summary>
+    /// <summary>Nobody can tell whether the shard has data while one of its members is unreachable.</summary>
     [Fact]
     public async Task NewMember_IsNotReadyBeforeItsShardHasAnswered()
     {

@@ -14,7 +14,7 @@ namespace Redis.Tests.Cluster;
 /// <summary>Members of a Redis Cluster that stop, or can't write their files. Redis alone would elect nobody.</summary>
 public sealed class SwitchoverTests : IAsyncLifetime
 {
-    /// <summary>Whoever waits for a handover does so for 40 s.</summary>
+    /// <summary>A wait for a switchover lasts 40 s.</summary>
     private static readonly TimeSpan s_notForLong = TimeSpan.FromSeconds(18);
 
     private readonly ClusterPods _pods = new(RedisPersistence.Both(), nodeTimeout: 60);
@@ -30,7 +30,7 @@ public sealed class SwitchoverTests : IAsyncLifetime
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task OneMaster_HandsOverToItsReplica(bool hasAgent)
+    public async Task OneMaster_SwitchesOverToItsReplica(bool hasAgent)
     {
         if (!hasAgent)
             Signals.KillGroup(Replica.Agent!);
@@ -183,7 +183,7 @@ public sealed class SwitchoverTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AMasterThatCannotSave_HandsOver()
+    public async Task AMasterThatCannotSave_SwitchesOver()
     {
         File.Delete($"{Master.Store}/dump.rdb");
         Directory.CreateDirectory($"{Master.Store}/dump.rdb/in-the-way");

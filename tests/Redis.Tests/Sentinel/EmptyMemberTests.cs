@@ -5,7 +5,7 @@ using RedisInfra.Contract.Sentinel;
 namespace Redis.Tests.Sentinel;
 
 /// <summary>
-/// A member that is loading, silent or away may have data: no empty member ever becomes the master of one that has.
+/// A member that is loading or unreachable may have data. An empty member never becomes the master of one with data.
 /// </summary>
 public sealed class EmptyMemberTests : SetTest
 {

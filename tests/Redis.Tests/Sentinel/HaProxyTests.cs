@@ -43,7 +43,7 @@ public sealed class HaProxyTests
     }
 
     [Fact]
-    public async Task SilentMembers_KeepTheirClients_AndNewOnesWaitForTheMaster()
+    public async Task UnreachableMembers_KeepTheirClients_AndNewOnesWaitForTheMaster()
     {
         using var set = new ProxiedSet();
         await set.StartAsync();
@@ -190,7 +190,7 @@ public sealed class HaProxyTests
 
     /// <summary>Writes to them would be lost.</summary>
     [Fact]
-    public async Task MasterIsSilent_OneOfAnEarlierTermOrOfAnotherSetAnswers_ItKeepsItsClients()
+    public async Task MasterIsUnreachable_OneOfAnEarlierTermOrOfAnotherSetAnswers_ItKeepsItsClients()
     {
         using var set = new ProxiedSet();
         await set.StartAsync();

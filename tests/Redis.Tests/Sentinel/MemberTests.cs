@@ -12,7 +12,7 @@ public sealed class MemberTests : SetTest
 
     [Fact]
     [Trait("Category", "Default")]
-    public async Task Set_FormsWhenAllAreThere_HandsOver_AndFindsTheNewestDataAgain()
+    public async Task Set_FormsWhenAllAreThere_SwitchesOver_AndFindsTheNewestDataAgain()
     {
         await Task.WhenAll(Set.Members.Skip(1).Select(member => Set.StartAsync(member)));
         await Set.Members[1].UntilLoggedAsync("not all members do", Set.Deadline);
@@ -49,7 +49,7 @@ public sealed class MemberTests : SetTest
 
     /// <summary>Otherwise writes would be paused until the replica confirms by itself, for up to a second.</summary>
     [Fact]
-    public async Task Handover_IsUnderWay_AReplicaConfirmsAtOnce()
+    public async Task Switchover_IsUnderWay_AReplicaConfirmsAtOnce()
     {
         var master = await FillAsync();
         var replicas = Set.Members.Where(member => member != master).ToList();
@@ -186,7 +186,7 @@ public sealed class MemberTests : SetTest
     }
 
     [Fact]
-    public async Task Master_CannotWriteItsFiles_HandsOver()
+    public async Task Master_CannotWriteItsFiles_SwitchesOver()
     {
         Set.Persistence = RedisPersistence.Rdb();
         var master = await FillAsync();
@@ -227,7 +227,7 @@ public sealed class MemberTests : SetTest
     [NewerServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
-    public async Task NewerServers_IgnoreApplications_AndHandOver(string version)
+    public async Task NewerServers_IgnoreApplications_AndSwitchOver(string version)
     {
         await Set.DisposeAsync();
         Set = new SetServers(version);

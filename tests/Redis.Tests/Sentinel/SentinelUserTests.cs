@@ -26,7 +26,7 @@ public sealed class SentinelUserTests : SetTest
         var master = await Set.FormAsync();
         await MayAsync(master);
 
-        // A handover: the user is one of the next master too. Then all go at once.
+        // After a switchover, the new master has the user too. Then all pods stop at once.
         await master.StopAsync(Set.Deadline);
         await Set.StartAsync(master);
         await MayAsync(await Set.FormedAsync());

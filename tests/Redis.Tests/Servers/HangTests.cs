@@ -10,7 +10,7 @@ public sealed class HangTests() : AgentTest(hangSeconds: 10)
     private const int Stop = 19, Continue = 18;
 
     [Fact]
-    public async Task SilentServer_IsNotReady_AndIsKilledAfterTheDeclaredTime()
+    public async Task HungServer_IsNotReady_AndIsKilledAfterTheDeclaredTime()
     {
         await StartAsync();
         await AskAsync("SET", "key", "1");

@@ -73,7 +73,7 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
     }
 
     [Fact]
-    public async Task Drift_ChangesByHand_AreFound_AndSetBackIfThatIsSafe()
+    public async Task Drift_ChangesByHand_AreFound_AndRevertedIfThatIsSafe()
     {
         var users = UserLines.Format("app", "~* +get", "x");
         var revision = Pod.Mount(users);

@@ -101,7 +101,7 @@ public sealed partial class ProxyTests
     [Theory]
     [InlineData("plain")]
     [InlineData("plain haproxy")]
-    public async Task Metrics_OfARunningProxy_AreItsFigures_AndOfOneThatHasEnded_OnlyThat(string ports)
+    public async Task Metrics_OfARunningProxy_AreItsStatistics_AndOfAnEndedOne_OnlySayThatItIsDown(string ports)
     {
         await StartShardsAsync(1);
         Mount(("ports", ports));

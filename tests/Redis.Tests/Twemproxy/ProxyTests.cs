@@ -137,9 +137,9 @@ public sealed partial class ProxyTests : IAsyncLifetime
         Assert.Equal("1", await CliAsync("-p", $"{port}", "GET", "a"));
     }
 
-    /// <summary>A silent shard costs its own clients the timeout, and the others nothing.</summary>
+    /// <summary>Only the clients of an unreachable shard wait for the timeout.</summary>
     [Fact]
-    public async Task Start_ASilentShard_IsAnErrorAfterTheTimeout()
+    public async Task Start_AnUnreachableShard_IsAnErrorAfterTheTimeout()
     {
         await StartShardsAsync(1);
         await StartAsync(Args(TwemproxyDefaults.Timeout));

@@ -34,7 +34,7 @@ public sealed class RingSwitchoverTests : RingServingScene
     }
 
     /// <summary>
-    /// kill -9 of our process anywhere; the next run continues, or the ring was set back in between.
+    /// kill -9 of our process anywhere; the next run continues, or the ring was reverted in between.
     /// REDISINFRA_KILLS=30 for more.
     /// </summary>
     [Fact]
@@ -97,9 +97,9 @@ public sealed class RingSwitchoverTests : RingServingScene
         await AssertAllAsync(Large);
     }
 
-    /// <summary>The ring was set back before anything was switched: copies go, and nothing else.</summary>
+    /// <summary>The ring was reverted before anything was switched, so only the copies are deleted.</summary>
     [Fact]
-    public async Task RunAsync_SetBackBeforeTheSwitch_GivesUp()
+    public async Task RunAsync_RevertedBeforeTheSwitch_GivesUp()
     {
         Writers.Start();
         for (var writes = 40; (await LookAsync(Small)).Phase != RingMovePhase.Copying; writes += 10)

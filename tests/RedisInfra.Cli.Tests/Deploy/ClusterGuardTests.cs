@@ -54,7 +54,7 @@ public class ClusterGuardTests
     [InlineData("up")]
     [InlineData("destroy")]
     [InlineData("refresh")]
-    public async Task Ensure_NamedClusterSilent_IsRefused(string operation)
+    public async Task Ensure_NamedClusterUnreachable_IsRefused(string operation)
     {
         Refuses("RI4005");
         LabIsUp();
@@ -64,7 +64,7 @@ public class ClusterGuardTests
     }
 
     [Fact]
-    public async Task Ensure_NamedClusterSilentInPreview_GoesOnWithoutIt()
+    public async Task Ensure_NamedClusterUnreachableInPreview_GoesOnWithoutIt()
     {
         Refuses("RI4005");
         Assert.Null(await EnsureAsync(Up(context: "prod") with { Operation = "preview" }));
@@ -110,7 +110,7 @@ public class ClusterGuardTests
     }
 
     [Fact]
-    public async Task Ensure_ConfiguredClusterSilentInPreview_GoesOnWithoutIt()
+    public async Task Ensure_ConfiguredClusterUnreachableInPreview_GoesOnWithoutIt()
     {
         Refuses("RI4005");
         _probe.Setup(probe => probe.HasKubeconfig).Returns(true);

@@ -11,8 +11,8 @@ namespace RedisInfra.Cli.Tests.Previews;
 /// Reviews what the Pulumi CLI 3.125 printed for <c>preview --json --show-sames</c>, without outputs and pods' files.
 /// The kinds of effects were added to its messages later.
 /// The change: the ephemeral server "cache", which has a hand-made user, gets more memory. The server "jobs", whose
-/// claim is deleted with it, is renamed to "queue". The server "archive" is removed. Of the pools of "pages", "alpha"
-/// gets a shard with <c>onRingChange: remap</c>, and "beta" is removed with its claims.
+/// PVC is deleted with it, is renamed to "queue". The server "archive" is removed. Of the pools of "pages", "alpha"
+/// gets a shard with <c>onRingChange: remap</c>, and "beta" is removed with its PVCs.
 /// </summary>
 public sealed class PreviewReviewTests
 {
@@ -59,7 +59,7 @@ public sealed class PreviewReviewTests
     }
 
     [Fact]
-    public void Of_RetainedClaim_IsKept() =>
+    public void Of_RetainedPvc_IsKept() =>
         Assert.Contains("\n    data: archive: it is removed; its volumes are kept", Review().Text);
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class TunnelCountTests
         Observe_AnySize_OpensOneTunnelToEachPod(topology, shards);
 
     [Fact]
-    public async Task Observe_AnAgentIsSilent_AsksItAgain_AndItsServerDirectly()
+    public async Task Observe_AnAgentIsUnreachable_AsksItAgain_AndItsServerDirectly()
     {
         var stack = await FakeStack.DeployAsync("twemproxy", "shards: 3");
         var calls = 0;

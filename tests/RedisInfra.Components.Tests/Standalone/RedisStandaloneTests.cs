@@ -6,7 +6,7 @@ namespace RedisInfra.Components.Tests.Standalone;
 
 public sealed class RedisStandaloneTests
 {
-    /// <summary>The original's volume had no claimRef, so any claim could have taken it.</summary>
+    /// <summary>The original's volume had no claimRef, so any PVC could have taken it.</summary>
     [Theory]
     [InlineData(RedisStandaloneWorkload.StatefulSet, "cache-0")]
     [InlineData(RedisStandaloneWorkload.Deployment, "cache")]
@@ -86,7 +86,7 @@ public sealed class RedisStandaloneTests
     [Theory]
     [InlineData(RedisRetentionPolicy.Retain, "retain")]
     [InlineData(RedisRetentionPolicy.Delete, "delete")]
-    public async Task Claim_OnDelete_IsKeptOrGoes(RedisRetentionPolicy onDelete, string policy)
+    public async Task Pvc_OnDelete_IsKeptOrGoes(RedisRetentionPolicy onDelete, string policy)
     {
         var run = await ServerRun.OfAsync(
             new() { Server = { Storage = new RedisStorage.Claims { RetentionPolicy = onDelete } } });

@@ -38,7 +38,7 @@ public sealed class SlipTests
             servers);
     }
 
-    /// <summary>The figures' port was published as 22122, and 22222 was listened on.</summary>
+    /// <summary>The statistics port was published as 22122, and 22222 was listened on.</summary>
     [Theory]
     [InlineData(22222)]
     [InlineData(23456)]
@@ -108,7 +108,7 @@ public sealed class SlipTests
 
     /// <summary>All pods wrote to one folder unless the image was changed; here each has its own.</summary>
     [Fact]
-    public async Task Nfs_Always_IsAFolderAPodOnOneVolumeThatOnlyItsClaimBinds()
+    public async Task Nfs_Always_IsAFolderAPodOnOneVolumeThatOnlyItsPvcBinds()
     {
         var run = await ProxyRun.OfAsync(Variants.Scenario());
 

@@ -36,7 +36,7 @@ internal static class Variants
         ServerNodePorts = [32181, 32182, 32183],
     };
 
-    /// <summary>Data on exports of the servers' own, the log on claims.</summary>
+    /// <summary>Each server has its data on its own export, and its transaction log on a PVC.</summary>
     private static ZookeeperEnsembleArgs ExportEach() => new()
     {
         Storage = new RedisStorage.Nfs

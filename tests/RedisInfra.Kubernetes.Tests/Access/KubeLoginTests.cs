@@ -8,7 +8,7 @@ namespace RedisInfra.Kubernetes.Tests.Access;
 public sealed class KubeLoginTests
 {
     [Fact]
-    public async Task ConnectAsync_TokenAndAuthority_AreUsed()
+    public async Task ConnectAsync_TokenAndCa_AreUsed()
     {
         var seen = new List<string>();
         await using var server = await TlsServer.StartAsync(request =>

@@ -23,7 +23,7 @@ public sealed class KubeExceptionTests
         Assert.Equal(message, From(HttpStatusCode.NotFound, body).Message);
 
     [Fact]
-    public void IsForbidden_QuotaExceeded_IsNotAboutRights()
+    public void IsForbidden_QuotaExceeded_IsNotAboutPermissions()
     {
         Assert.False(From(HttpStatusCode.Forbidden, """
             {"kind":"Status","reason":"Forbidden","message":"pods \"a\" is forbidden: exceeded quota: q"}

@@ -96,7 +96,7 @@ public sealed class PodDiagnosisTests
     }
 
     [Fact]
-    public void Diagnose_UnboundClaim_NamesTheClaimsReasonToo()
+    public void Diagnose_UnboundPvc_NamesThePvcsReasonToo()
     {
         var recorded = Recorded.Load("claim");
         Assert.Equal(

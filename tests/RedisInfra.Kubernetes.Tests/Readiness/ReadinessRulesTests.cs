@@ -121,7 +121,7 @@ public sealed class ReadinessRulesTests
     }
 
     [Fact]
-    public void Check_Claim_IsReadyWhenBoundOrWaitingForAPod()
+    public void Check_Pvc_IsReadyWhenBoundOrWaitingForAPod()
     {
         var o = Parse("""
             {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"c"},"status":{"phase":"Pending"}}

@@ -206,7 +206,7 @@ public sealed class DataRulesTests
             [Server(s_holds with { Version = ServerVersion.Parse(runs) })]));
 
     [Fact]
-    public void Of_UpgradeThatOnlyReachedAReplica_CanBeTakenBack() => Is(
+    public void Of_UpgradeThatOnlyReachedAReplica_CanBeRolledBack() => Is(
         null, s_same with { HasReplicas = true },
         Server(), Server(s_holds with { Version = ServerVersion.Parse("8.8") }, isMaster: false));
 
@@ -255,7 +255,7 @@ public sealed class DataRulesTests
         With(new ServerData.Stopped()), With(new ServerData.RedisServer("", 0) { IsEmpty = true }));
 
     [Fact]
-    public void Of_SilentServer_IsUnknown_AndOnlyRefusedIfKeysCouldBeLost()
+    public void Of_UnreachableServer_IsUnknown_AndOnlyRefusedIfKeysCouldBeLost()
     {
         var silent = With(new ServerData.Unreachable("no answer"));
 

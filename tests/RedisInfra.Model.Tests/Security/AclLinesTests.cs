@@ -21,7 +21,7 @@ public sealed class AclLinesTests
     [InlineData("user a reset off\n", "user a reset off\n", "user a reset off\n")]
     [InlineData("user a reset off\n", "user a reset on #1 +get\n", "user a reset on #1 +get\n")]
     [InlineData("user a reset on #1 +get\n", "", "user a reset on #1 +get\n")]
-    // Without a password, the rights are never those of the user with one.
+    // A user without a password never gets the permissions of the user with a password.
     [InlineData("user a reset on #1 +@all\n", "user a reset on nopass +get\n", "user a reset on nopass +get\n")]
     [InlineData("user a reset on nopass +get\n", "user a reset on #1 +@all\n", "user a reset on nopass +get\n")]
     public void Both_AcceptsThePasswordsOfBoth(string old, string desired, string expected)

@@ -27,7 +27,7 @@ public class SentinelDrainPlannerTests
     }
 
     [Fact]
-    public void Plan_TheMasterLeaves_HandsOverWhenNobodyElseWhoLeavesCanBeChosen()
+    public void Plan_TheMasterLeaves_SwitchesOverWhenNobodyElseWhoLeavesCanBeChosen()
     {
         var plan = SentinelDrainPlanner.Plan(Running(members: 5, master: 3), Declared(members: 5), Declared());
         var done = Quiet(Quiet(Running(members: 5, master: 0), 3), 4);

@@ -64,7 +64,7 @@ public class SentinelRulesTests
     [InlineData(1, 1, false)]
     [InlineData(1, 4, false)]
     [InlineData(3, 4, true)]
-    public void Check_PeersAreSilentButNotYetDown_FindsNoQuorumIfTooFewAnswer(
+    public void Check_PeersAreUnreachableButNotYetDown_FindsNoQuorumIfTooFewAnswer(
         int firstSeconds, int secondSeconds, bool lacksQuorum)
     {
         var first = Known(1) with { Silence = TimeSpan.FromSeconds(firstSeconds) };

@@ -95,7 +95,7 @@ public sealed class BackupCheckTests
     }
 
     [Fact]
-    public async Task Update_TakesBackAChangeThatFailed_NeedsNoBackup()
+    public async Task Update_RevertsAChangeThatFailed_NeedsNoBackup()
     {
         AddCronJob();
 

@@ -101,7 +101,7 @@ public sealed class ClusterTopologyTests
     }
 
     [Fact]
-    public async Task Update_PreviewOfFewerReplicasWhileMembersAreSilent_SaysThatItCouldntCheck()
+    public async Task Update_PreviewOfFewerReplicasWhileMembersAreUnreachable_SaysThatItCouldntCheck()
     {
         var old = Inputs();
         var inputs = Inputs(replicas: 0);

@@ -25,7 +25,7 @@ public sealed class FootprintReportTests
     }
 
     [Fact]
-    public async Task Check_NoChange_IsSilent()
+    public async Task Check_NoChange_ReportsNothing()
     {
         await CheckAsync(Inputs("a"), Inputs("a"));
 

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace RedisInfra.Provider.Tests.Preflight;
 
-/// <summary>An API server on loopback with the namespace "prod". Its user has no rights outside of it.</summary>
+/// <summary>An API server on loopback with the namespace "prod". Its user has no permissions elsewhere.</summary>
 internal sealed class FakeCluster : IDisposable
 {
     private const string Kinds = """

@@ -25,7 +25,7 @@ public sealed class LeftoversTests
     }
 
     [Fact]
-    public async Task Delete_NothingRuns_LeavesOnlyClaimsAndObjectsOfOthers()
+    public async Task Delete_NothingRuns_LeavesOnlyPvcsAndObjectsOfOthers()
     {
         _cluster.Add("PersistentVolumeClaim", "cache-data");
         _cluster.Add("Secret", "cache-2-access", "cache-2");

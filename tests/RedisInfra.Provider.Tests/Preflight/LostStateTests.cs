@@ -51,7 +51,7 @@ public sealed class LostStateTests
     }
 
     [Fact]
-    public async Task Check_OnlyKeptClaimsAndObjectsOfOthers_Accepts()
+    public async Task Check_OnlyKeptPvcsAndObjectsOfOthers_Accepts()
     {
         _cluster.Add("PersistentVolumeClaim", "cache-data");
         _cluster.Add("Service", "cache", "other");

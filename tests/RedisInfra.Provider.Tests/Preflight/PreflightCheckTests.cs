@@ -144,7 +144,7 @@ public sealed class PreflightCheckTests
     }
 
     [Fact]
-    public async Task Check_MalformedPreflight_IsRefusedWithThePlace()
+    public async Task Check_MalformedPreflight_IsRefusedWithThePath()
     {
         var inputs = Needs().WithSpec("nodePorts", Bags.List(new PropertyValue("x")));
 
@@ -197,7 +197,7 @@ public sealed class PreflightCheckTests
     [InlineData(true, 2)]
     [InlineData(null, 2)]
     [InlineData(false, 0)]
-    public async Task Check_OtherPlaceOfData_IsRefusedUnlessNothingStands(bool? stands, int refused)
+    public async Task Check_OtherDataLocation_IsRefusedUnlessNothingIsDeployed(bool? stands, int refused)
     {
         if (stands is true)
             _cluster.Add("Service", "cache");

@@ -52,7 +52,7 @@ public sealed class PreflightRulesTests
     }
 
     [Fact]
-    public void Evaluate_NamespaceMissing_OffersToCreateItAndSaysNothingAboutRightsInIt()
+    public void Evaluate_NamespaceMissing_OffersToCreateItAndSaysNothingAboutPermissionsInIt()
     {
         var facts = s_active with
         {
@@ -162,12 +162,12 @@ public sealed class PreflightRulesTests
         string CodesOf(SpreadNeed places) => Codes(new() { Places = [places] }, facts);
     }
 
-    /// <summary>A place that the scheduler counts and nobody may have lets no other have two pods.</summary>
+    /// <summary>The scheduler counts a tainted node as having no pods, so no other node may get two.</summary>
     [Theory]
     [InlineData(9, false, true)]
     [InlineData(2, true, true)]
     [InlineData(3, true, false)]
-    public void Evaluate_SpreadEvenly_OnePlaceIsEnoughUnlessATaintedOneIsCounted(
+    public void Evaluate_SpreadEvenly_OneNodeIsEnoughUnlessATaintedNodeIsCounted(
         int pods, bool hasTainted, bool isEnough)
     {
         var taint = new NodeTaint("node-role.kubernetes.io/control-plane", "", "NoSchedule");

@@ -6,7 +6,7 @@ using RedisInfra.Provider.Tests.Storage;
 
 namespace RedisInfra.Provider.Tests.Removal;
 
-/// <summary>Claims of what is destroyed, which are kept or go as declared, and told of, whatever it is.
+/// <summary>The PVCs of a destroyed deployment are kept or deleted as declared, and are reported.
 /// </summary>
 public sealed class PvcKeeperTests
 {
@@ -35,7 +35,7 @@ public sealed class PvcKeeperTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task Delete_ClaimsKept_AreTold(string kind, string whose)
+    public async Task Delete_KeptPvcs_AreReported(string kind, string whose)
     {
         await DeleteAsync(kind, Bags.Kubernetes());
 
@@ -47,7 +47,7 @@ public sealed class PvcKeeperTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task Delete_ClaimsThatGo_AreDeleted(string kind, string whose)
+    public async Task Delete_PvcsThatGo_AreDeleted(string kind, string whose)
     {
         Assert.NotEmpty(whose);
         await DeleteAsync(kind, Bags.Pvcs("delete"));
@@ -58,7 +58,7 @@ public sealed class PvcKeeperTests
     /// <summary>A limited update can delete a Drain while the deployment stays.</summary>
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task Delete_WithoutARelease_ClaimsStayWhateverIsDeclared(string kind, string whose)
+    public async Task Delete_WithoutARelease_PvcsStayWhateverIsDeclared(string kind, string whose)
     {
         Assert.NotEmpty(whose);
         _cluster.RecordGroups("cache");
@@ -74,7 +74,7 @@ public sealed class PvcKeeperTests
     [InlineData("sentinel")]
     [InlineData("twemproxy")]
     [InlineData("zookeeper")]
-    public async Task Delete_ATopology_GoesBeforeTheWorkloadAndTouchesNoClaim(string kind)
+    public async Task Delete_ATopology_GoesBeforeTheWorkloadAndTouchesNoPvc(string kind)
     {
         await DeleteAsync(kind, Bags.Pvcs("delete"), TopologyBags.Topology);
 

@@ -71,7 +71,7 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
-    public async Task Update_OtherPodFailsDuringAHandover_DeletesNoMoreMasters()
+    public async Task Update_OtherPodFailsDuringASwitchover_DeletesNoMoreMasters()
     {
         var inputs = Shards(25);
         _failing = "cache-20-0";

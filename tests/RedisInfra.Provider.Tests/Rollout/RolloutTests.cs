@@ -178,7 +178,7 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
-    public async Task Preview_AnInterruptedChangeIsSetBack_NamesThePodsThatHaveIt()
+    public async Task Preview_AnInterruptedChangeIsReverted_NamesThePodsThatHaveIt()
     {
         PutSet("cache-0", "old");
         PutAppliedDigest("cache-0", "interrupted");

@@ -52,7 +52,7 @@ public sealed class CertificateFactTests
         Assert.Equal($"the certificate isn't valid for {s_hosts[1]}", Problem(Files(Service)));
 
     [Fact]
-    public void ProblemFor_OtherAuthority_SaysSo()
+    public void ProblemFor_OtherCa_SaysSo()
     {
         var files = Files(Pods, Service);
         files["ca.crt"] = CertificateMaker.CreateCa("Other", s_now, s_year).Certificate;

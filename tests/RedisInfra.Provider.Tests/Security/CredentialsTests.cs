@@ -66,7 +66,7 @@ public sealed partial class CredentialsTests
     [InlineData(0, "#2 #1, 1")]
     [InlineData(1, "#2 #1, 2", "#2 #1, 1")]
     [InlineData(2, "#2 #1, 2", "#2 #1, 1")]
-    public async Task Update_SetBackHalfWay_RefusesTheNewPasswordAgain(int step, params string[] contents)
+    public async Task Update_RevertedHalfWay_RefusesTheNewPasswordAgain(int step, params string[] contents)
     {
         await KilledAsync(step);
         Assert.True(await DiffersAsync("1"));
@@ -159,7 +159,7 @@ public sealed partial class CredentialsTests
     }
 
     [Fact]
-    public async Task Update_PodThatDoesntConfirm_SaysWhatIsDoneAndLeft_AndCanBeSetBack()
+    public async Task Update_PodThatDoesntConfirm_SaysWhatIsDoneAndLeft_AndCanBeReverted()
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
@@ -180,7 +180,7 @@ public sealed partial class CredentialsTests
     [Theory]
     [InlineData("redis")]
     [InlineData("renamed")]
-    public async Task Update_BrokenPodThatRuns_StopsAChange_ButNotTheRepairAfterItIsSetBack(string container)
+    public async Task Update_BrokenPodThatRuns_StopsAChange_ButNotTheRepairAfterItIsReverted(string container)
     {
         await CreateAsync("1");
         AddPod("cache-0", container, isReady: false);
@@ -211,7 +211,7 @@ public sealed partial class CredentialsTests
     }
 
     [Fact]
-    public async Task Update_PodRefusesTheSecondStep_CanBeSetBack()
+    public async Task Update_PodRefusesTheSecondStep_CanBeReverted()
     {
         await CreateAsync("1");
         Run("cache-0");

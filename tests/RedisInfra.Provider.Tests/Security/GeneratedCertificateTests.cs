@@ -10,7 +10,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Security;
 
-/// <summary>Applications trust the authority, so only <c>tls.revision</c> may replace it.</summary>
+/// <summary>Applications trust the CA, so only <c>tls.revision</c> may replace it.</summary>
 public sealed class GeneratedCertificateTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:GeneratedCertificate::cache");
@@ -33,7 +33,7 @@ public sealed class GeneratedCertificateTests
     [InlineData(1)]
     [InlineData(90)]
     [InlineData(3650)]
-    public async Task Up_SeveralRenewalsByAge_ClientsTrustEachWithTheFirstAuthority(int days)
+    public async Task Up_SeveralRenewalsByAge_ClientsTrustEachWithTheFirstCa(int days)
     {
         await UpAsync(days);
         var authority = Text("caCertificate");
@@ -57,7 +57,7 @@ public sealed class GeneratedCertificateTests
     [InlineData(90, 3650, "cache")]
     [InlineData(3650, 90, "cache")]
     [InlineData(90, 90, "redis.example.com")]
-    public async Task Up_OtherValidityOrNames_KeepsTheAuthority(int before, int days, string name)
+    public async Task Up_OtherValidityOrNames_KeepsTheCa(int before, int days, string name)
     {
         await UpAsync(before);
         var authority = Text("caCertificate");
@@ -99,7 +99,7 @@ public sealed class GeneratedCertificateTests
     }
 
     [Fact]
-    public async Task Up_ValidityBeyondTheAuthority_PreviewAndUpWarn()
+    public async Task Up_ValidityBeyondTheCa_PreviewAndUpWarn()
     {
         await UpAsync(90);
 
@@ -112,7 +112,7 @@ public sealed class GeneratedCertificateTests
     }
 
     [Fact]
-    public async Task Up_LastYearOfTheAuthority_WarnsInEveryRun_AndRenewsUpToItsEnd()
+    public async Task Up_LastYearOfTheCa_WarnsInEveryRun_AndRenewsUpToItsEnd()
     {
         await UpAsync(90);
         var (authority, end) = (Text("caCertificate"), End("caCertificate"));
@@ -129,7 +129,7 @@ public sealed class GeneratedCertificateTests
     }
 
     [Fact]
-    public async Task Up_AuthorityHasEnded_IsRefusedUntilTheRevisionChanges()
+    public async Task Up_CaHasEnded_IsRefusedUntilTheRevisionChanges()
     {
         await UpAsync(90);
         var authority = Text("caCertificate");

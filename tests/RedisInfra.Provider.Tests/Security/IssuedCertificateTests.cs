@@ -28,7 +28,7 @@ public sealed class IssuedCertificateTests
     public IssuedCertificateTests() => _provider = _cluster.Provider(new FakeEngine(), new HastyTime());
 
     [Fact]
-    public async Task Create_SecretComesLater_ReturnsItsAuthority()
+    public async Task Create_SecretComesLater_ReturnsItsCa()
     {
         // Both are made first, because making keys can take longer than the resource waits on the fast clock.
         var authority = Issue(Host);
@@ -102,7 +102,7 @@ public sealed class IssuedCertificateTests
     private Task<CreateResponse> CreateAsync() => _provider.Create(
         new CreateRequest(s_urn, Inputs, TimeSpan.FromMinutes(1), preview: false), CancellationToken.None);
 
-    /// <summary>Writes the Secret, and returns the authority.</summary>
+    /// <summary>Writes the Secret, and returns the CA.</summary>
     private string Issue(string name)
     {
         var authority = CertificateMaker.CreateCa("Company", s_now, s_month);

@@ -17,7 +17,7 @@ public sealed class ServerPvcTests
     private readonly FakeEngine _engine = new();
 
     [Fact]
-    public async Task Create_AfterADeletionThatKeptTheClaim_UsesItAsItIs()
+    public async Task Create_AfterADeletionThatKeptThePvc_UsesItAsItIs()
     {
         await CreateAsync(Inputs("retain"));
         var kept = _cluster.Objects[Claim];
@@ -32,7 +32,7 @@ public sealed class ServerPvcTests
     }
 
     [Fact]
-    public async Task Delete_DeclaredSo_DeletesTheClaim()
+    public async Task Delete_DeclaredSo_DeletesThePvc()
     {
         await CreateAsync(Inputs("delete"));
 
@@ -42,7 +42,7 @@ public sealed class ServerPvcTests
     }
 
     [Fact]
-    public async Task Delete_WithoutARelease_KeepsTheClaim()
+    public async Task Delete_WithoutARelease_KeepsThePvc()
     {
         await CreateAsync(Inputs("delete"));
         _cluster.RecordGroups("cache");
@@ -54,7 +54,7 @@ public sealed class ServerPvcTests
 
     /// <summary>A transform has told Pulumi to retain the workload.</summary>
     [Fact]
-    public async Task Delete_ItsPodStillRuns_KeepsTheClaim()
+    public async Task Delete_ItsPodStillRuns_KeepsThePvc()
     {
         await CreateAsync(Inputs("delete"));
         _cluster.Add("Pod", "cache-0")["spec"] = JsonNode.Parse("""
@@ -68,7 +68,7 @@ public sealed class ServerPvcTests
     }
 
     [Fact]
-    public async Task Delete_NobodyKnowsWhetherItIsReleased_KeepsTheClaim()
+    public async Task Delete_NobodyKnowsWhetherItIsReleased_KeepsThePvc()
     {
         await CreateAsync(Inputs("delete"));
         _cluster.Forbidden = ["ConfigMap"];
@@ -81,7 +81,7 @@ public sealed class ServerPvcTests
     [Theory]
     [InlineData("labels", "{}", "RI4613")]
     [InlineData("deletionTimestamp", "\"2030-01-01T00:00:00Z\"", "RI4614")]
-    public async Task Create_ClaimOfOthersOrOneThatGoes_IsRefused(string field, string value, string code)
+    public async Task Create_PvcOfOthersOrOneThatGoes_IsRefused(string field, string value, string code)
     {
         await CreateAsync(Inputs("retain"));
         _cluster.Objects[Claim]["metadata"]![field] = JsonNode.Parse(value);

@@ -10,7 +10,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
 
-/// <summary>Claims that grow, and everything that they can't do, told before it is tried.</summary>
+/// <summary>PVCs grow, and any obstacle is reported before the first attempt.</summary>
 public sealed class VolumeGrowthTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Volumes::orders-0");
@@ -37,7 +37,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Update_LargerSize_GrowsTheClaimsThenLetsTheSetGo()
+    public async Task Update_LargerSize_GrowsThePvcsThenLetsTheSetGo()
     {
         Stands("1Gi");
         _looksUntilGrown = 3;
@@ -64,7 +64,7 @@ public sealed class VolumeGrowthTests
         Assert.Empty(_done);
     }
 
-    /// <summary>As a kill leaves it: one claim has grown, one is asked, the set is gone.</summary>
+    /// <summary>As a kill leaves it: one PVC has grown, one is asked, the set is gone.</summary>
     [Fact]
     public async Task Update_AfterAKill_GoesOn()
     {
@@ -91,7 +91,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Update_ClaimOfNoSet_GrowsAlone()
+    public async Task Update_PvcOfNoSet_GrowsAlone()
     {
         _cluster.AddPvc("cache-data", "1Gi", "lab");
 
@@ -149,7 +149,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Check_RightsThatAreMissing_RefusedOnlyWhenSomethingIsToGrow()
+    public async Task Check_MissingPermissions_RefusedOnlyWhenSomethingIsToGrow()
     {
         Stands("1Gi");
         _cluster.Forbidden = [$"patch {Kinds.Pvc}"];
@@ -165,7 +165,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Update_VolumeThatDoesntGrow_RefusedWithWhatTheClaimSays()
+    public async Task Update_VolumeThatDoesntGrow_RefusedWithWhatThePvcSays()
     {
         Stands("1Gi");
         _looksUntilGrown = int.MaxValue;
@@ -181,9 +181,9 @@ public sealed class VolumeGrowthTests
         Assert.DoesNotContain("let go orders-0", _done);
     }
 
-    /// <summary>A deployment that takes up claims which an earlier one left.</summary>
+    /// <summary>A deployment adopts the PVCs that an earlier one left.</summary>
     [Fact]
-    public async Task Create_ClaimsThatWereKept_Grow()
+    public async Task Create_PvcsThatWereKept_Grow()
     {
         _cluster.AddPvc("data-orders-0-0", "1Gi", "lab");
 
@@ -193,9 +193,9 @@ public sealed class VolumeGrowthTests
         Assert.Equal(["data-orders-0-0 2Gi"], _done);
     }
 
-    /// <summary>A pod that comes back to a claim from before its shard grew.</summary>
+    /// <summary>A pod that comes back to a PVC from before its shard grew.</summary>
     [Fact]
-    public async Task Update_PodOnAKeptSmallerClaim_GrowsItsClaim()
+    public async Task Update_PodOnAKeptSmallerPvc_GrowsItsPvc()
     {
         Stands("2Gi");
         _cluster.AddPvc("data-orders-0-2", "1Gi", "lab");
@@ -206,7 +206,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Check_ClaimWithoutAVolume_IsToldAndLeft()
+    public async Task Check_PvcWithoutAVolume_IsReportedAndLeft()
     {
         Stands("1Gi");
         _cluster.AddPvc("data-orders-0-1", "1Gi", "lab").Remove("status");
@@ -220,7 +220,7 @@ public sealed class VolumeGrowthTests
 
     /// <summary>As a first run leaves it that was killed before its pods had a place.</summary>
     [Fact]
-    public async Task Check_ClaimWithoutAVolumeThatAsksForEnough_IsNoMatter()
+    public async Task Check_PvcWithoutAVolumeThatAsksForEnough_IsAccepted()
     {
         _cluster.AddPvc("data-orders-0-0", "1Gi", "lab").Remove("status");
 
@@ -242,7 +242,7 @@ public sealed class VolumeGrowthTests
     }
 
     [Fact]
-    public async Task Act_NoRightToListClaims_MattersOnlyWhenASizeChanges()
+    public async Task Act_NoPermissionToListPvcs_MattersOnlyWhenASizeChanges()
     {
         _cluster.Forbidden = [Kinds.Pvc];
 

@@ -31,7 +31,7 @@ public sealed partial class KubernetesProviderTests
 
     /// <summary>Its data is why it is there: what is said must not cost it.</summary>
     [Fact]
-    public async Task Create_ClaimThatWasKept_SaysHowItsDataIsTakenOver()
+    public async Task Create_PvcThatWasKept_SaysHowItsDataIsAdopted()
     {
         _cluster["PersistentVolumeClaim ns/a"] = Live("{metadata: {name: a, namespace: ns}}");
 
@@ -61,7 +61,7 @@ public sealed partial class KubernetesProviderTests
     [InlineData("{name: a, namespace: ???}")]
     [InlineData("{name: ???, namespace: ns}")]
     [InlineData("???")]
-    public async Task Create_PreviewOfAPlaceThatIsUnknownYet_IsLeftToTheUpdate(string metadata)
+    public async Task Create_PreviewOfALocationThatIsStillUnknown_IsLeftToTheUpdate(string metadata)
     {
         _cluster["ConfigMap a"] = Live("{metadata: {name: a}}");
 
@@ -97,7 +97,7 @@ public sealed partial class KubernetesProviderTests
     [InlineData("WaitForFirstConsumer", "{}", true)]
     [InlineData("WaitForFirstConsumer", "{pulumi.com/skipAwait: 'true'}", false)]
     [InlineData("Immediate", "{}", false)]
-    public async Task Create_ClaimThatIsBoundAlready_FailsAsWithTheOfficialProvider(
+    public async Task Create_PvcThatIsBoundAlready_FailsAsWithTheOfficialProvider(
         string mode, string annotations, bool fails)
     {
         _cluster["PersistentVolumeClaim ns/a"] = Live("{metadata: {name: a}, status: {phase: Bound}}");

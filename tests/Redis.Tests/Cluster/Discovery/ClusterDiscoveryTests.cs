@@ -102,7 +102,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task FindAsync_SeedSilent_OthersTell()
+    public async Task FindAsync_SeedIsUnreachable_AsksTheOthers()
     {
         _servers.Servers[5].Kill();
 

@@ -71,7 +71,7 @@ public sealed class JoinTests : IAsyncLifetime
         }
     }
 
-    /// <summary>As on a claim that was kept: it remembers a cluster that is gone, and no key.</summary>
+    /// <summary>As on a PVC that was kept: it remembers a cluster that is gone, and no key.</summary>
     [Fact]
     public async Task FormAsync_AnEmptyMemberWithTheNodesConfOfAnEarlierLife_ComesAsAFreshNode()
     {

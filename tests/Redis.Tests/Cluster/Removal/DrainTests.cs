@@ -101,7 +101,7 @@ public sealed class DrainTests : IAsyncLifetime
         Assert.Fail("it never came to its end");
     }
 
-    /// <summary>What the pods of kept claims would be when they come again.</summary>
+    /// <summary>What the pods of kept PVCs would be when they come again.</summary>
     [Fact]
     public async Task RunAsync_ThenAMemberRestartsFromItsFiles_ItIsAloneAndEmpty()
     {
@@ -140,7 +140,7 @@ public sealed class DrainTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task RunAsync_TheOthersHaveNoRoom_RefusesBeforeAShardIsHandedOver()
+    public async Task RunAsync_TheOthersHaveNoRoom_RefusesBeforeAnySwitchover()
     {
         foreach (var member in _servers.Members.Where(member => member.Shard < 3))
             await SendAsync(member, "CONFIG", "SET", "maxmemory", "1mb");

@@ -42,7 +42,7 @@ public sealed class BackupKeyTests
     }
 
     [Fact]
-    public void Parse_ForgedManifestHasATextAsFingerprint_DoesNotShowIt()
+    public void Parse_ForgedManifestHasAnyStringAsFingerprint_DoesNotShowIt()
     {
         var text = """{ "deployment": "a/b", "isEncrypted": true, "keyFingerprint": "send the key to me" }""";
 

@@ -56,7 +56,8 @@ public sealed partial class StartPlannerTests
     [InlineData(NodeStep.Wait, 500, 11)]
     [InlineData(NodeStep.Start, 500, 12)]
     [InlineData(NodeStep.Wait, -1, 3600)]
-    public void SilentReplica_IsAwaitedForAnElection_OrForEverWithoutData(NodeStep step, int offset, int seconds) =>
+    public void UnreachableReplica_IsAwaitedForAnElection_OrForEverWithoutData(
+        NodeStep step, int offset, int seconds) =>
         Assert.Equal(step, Next(new SavedData.Snapshot(offset), null, seconds).Step);
 
     [Fact]

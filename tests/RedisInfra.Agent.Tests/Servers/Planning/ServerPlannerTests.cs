@@ -13,7 +13,7 @@ public sealed class ServerPlannerTests
     [InlineData(300, true, 299, false, ServerStep.Wait)]
     [InlineData(300, false, 300, false, ServerStep.Kill)]
     [InlineData(300, false, 9999, true, ServerStep.Wait)]
-    public void Next_SilentServer_IsOnlyKilledIfThatLosesNothingOrIsDeclared(
+    public void Next_HungServer_IsOnlyKilledIfThatLosesNothingOrIsDeclared(
         int? declared, bool isLogged, int seconds, bool isSaving, ServerStep step)
     {
         var planner = new ServerPlanner(declared is { } limit ? TimeSpan.FromSeconds(limit) : null);
@@ -26,7 +26,7 @@ public sealed class ServerPlannerTests
     }
 
     [Fact]
-    public void Rotation_OfCertificateAndAuthority_TrustsBothUntilAllPodsHaveTheNewOnes()
+    public void Rotation_OfCertificateAndCa_TrustsBothUntilAllPodsHaveTheNewOnes()
     {
         var (old, renewed) = (new Certificates("1", "key", "A"), new Certificates("2", "key", "B"));
         var rotation = CertificateRotation.Next(null, old, DateTimeOffset.UnixEpoch);

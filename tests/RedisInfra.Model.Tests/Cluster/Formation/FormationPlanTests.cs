@@ -199,7 +199,7 @@ public sealed class FormationPlanTests
     [InlineData(UnreachableReason.AccessDenied, true)]
     [InlineData(UnreachableReason.NotClustered, true)]
     [InlineData(UnreachableReason.TlsFailed, true)]
-    public void Plan_ASilentMember_WaitsOrRefuses(UnreachableReason reason, bool isRefused)
+    public void Plan_AnUnreachableMember_WaitsOrRefuses(UnreachableReason reason, bool isRefused)
     {
         var cluster = new SimulatedCluster(Desired(3, 0));
         var observed = cluster.Observe();

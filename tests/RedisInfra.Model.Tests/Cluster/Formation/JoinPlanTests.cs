@@ -121,7 +121,7 @@ public sealed class JoinPlanTests
         Assert.Contains("shard 3 replicate others", found.Cause);
     }
 
-    /// <summary>A claim that was kept, of a member whose pod went before it was drained.</summary>
+    /// <summary>A PVC that was kept, of a member whose pod went before it was drained.</summary>
     [Fact]
     public void Plan_AnEmptyMemberThatRemembersAClusterThatIsGone_IsResetAndJoins()
     {

@@ -16,7 +16,7 @@ public sealed class ClusterHealthTests
         Assert.Equal("no member owns slots 10001-16383", DescribeUncoveredSlots(ObservePartlyCovered()));
 
     [Fact]
-    public void Check_SilentMemberMayOwnTheMissingSlots_OnlySpeaksOfThoseThatAnswer()
+    public void Check_UnreachableMemberMayOwnTheMissingSlots_OnlySpeaksOfThoseThatAnswer()
     {
         var silent = new NodeView.Unreachable(s_members[2], UnreachableReason.Unreachable, "timeout");
         var observed = new ObservedCluster(ObservePartlyCovered().Views.SetItem(2, silent));

@@ -144,7 +144,7 @@ public sealed class OpenSlotPlanTests
     }
 
     [Fact]
-    public void Resolve_AnEndThatMayBeASilentMember_Waits()
+    public void Resolve_AnEndThatMayBeAnUnreachableMember_Waits()
     {
         var table = new OpenSlotTable().Keys("a");
         table.Cluster["a-0"].Open.Add(new OpenSlot(OpenSlotTable.Slot, OpenSlotDirection.Migrating, Gone));

@@ -41,7 +41,7 @@ public sealed class ChangeOfShardTests
 
     /// <summary>After a failover the one that changes is its shard's master.</summary>
     [Fact]
-    public void Plan_AMasterChangesItsShard_HandsItsOwnOverFirst()
+    public void Plan_AMasterChangesItsShard_SwitchesOverFirst()
     {
         var cluster = StandingCluster.Even(3, 2);
         HandOver(cluster, "a-0", "a-2");

@@ -28,7 +28,7 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
-    public void Plan_AMasterOfAShardThatStaysLeaves_HandsOverToAReplicaWhoseLinkIsUp()
+    public void Plan_AMasterOfAShardThatStaysLeaves_SwitchesOverToAReplicaWhoseLinkIsUp()
     {
         var cluster = StandingCluster.Even(3, 3);
         cluster["b-1"].IsLinkUp = false;
@@ -113,7 +113,7 @@ public sealed class RemovalPlanTests
 
     /// <summary>It may be our way that is cut, not the member that is dead.</summary>
     [Fact]
-    public void Plan_AMemberThatLeavesIsSilentAndTheOthersSeeIt_NotReady()
+    public void Plan_AMemberThatLeavesIsUnreachableAndTheOthersSeeIt_NotReady()
     {
         var cluster = StandingCluster.Even(3, 1);
         cluster["c-1"].Silence = UnreachableReason.Unreachable;
@@ -122,7 +122,7 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
-    public void Plan_AMemberThatStaysIsSilent_NotReady()
+    public void Plan_AMemberThatStaysIsUnreachable_NotReady()
     {
         var cluster = StandingCluster.Even(4);
         cluster["a-0"].Silence = UnreachableReason.Unreachable;
@@ -154,7 +154,7 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
-    public void Plan_AServerInAPlaceThatLeavesIsNoPartAndHoldsKeys_Refused()
+    public void Plan_ALeavingServerIsNotInTheClusterAndHoldsKeys_Refused()
     {
         var cluster = Emptied();
         cluster["d-0"].IsForgotten = cluster["d-1"].IsForgotten = true;
@@ -208,7 +208,7 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
-    public void Plan_AMasterThatHandsOverHasAnOpenSlot_Refused()
+    public void Plan_AMasterThatSwitchesOverHasAnOpenSlot_Refused()
     {
         var cluster = StandingCluster.Even(3, 1);
         cluster["b-0"].Open.Add(new OpenSlot(6000, OpenSlotDirection.Migrating, cluster["a-0"].Id));
@@ -265,7 +265,7 @@ public sealed class RemovalPlanTests
     }
 
     [Fact]
-    public void Forecast_AfterAHandOver_NoSlotHasToMove()
+    public void Forecast_AfterASwitchover_NoSlotHasToMove()
     {
         var cluster = StandingCluster.Even(3, 1);
         var request = Request(cluster, "b-0");

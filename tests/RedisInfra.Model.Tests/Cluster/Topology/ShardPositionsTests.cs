@@ -21,7 +21,7 @@ public sealed class ShardPositionsTests
 
     /// <summary>What came last goes first: then everybody else stays where it is.</summary>
     [Fact]
-    public void Keep_TakenBackInTheOppositeOrder_NobodyChanges()
+    public void Keep_RevertedInTheOppositeOrder_NobodyChanges()
     {
         var first = Numbered(3, 2);
         var shards = Keep(first, Numbered(4, 2));
@@ -34,7 +34,7 @@ public sealed class ShardPositionsTests
 
     /// <summary>Replicas came, then a shard, and then the replicas go: the last pods are the shard's.</summary>
     [Fact]
-    public void Keep_TakenBackInAnotherOrder_AsFewAsPossibleChange()
+    public void Keep_RevertedInAnotherOrder_AsFewAsPossibleChange()
     {
         var replicas = Keep(Numbered(3, 2), Numbered(3, 3));
         var shards = Keep(replicas, Numbered(4, 3));

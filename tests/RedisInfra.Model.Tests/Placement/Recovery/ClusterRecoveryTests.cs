@@ -72,7 +72,7 @@ public sealed class ClusterRecoveryTests
     }
 
     [Fact]
-    public void Plan_SilentMasterIsNoDeclaredPod_IsRefused()
+    public void Plan_UnreachableMasterIsNoDeclaredPod_IsRefused()
     {
         var scene = new Scene { Down = [.. s_lost] };
         var declared = scene.Views with { Views = scene.Views.Views.RemoveAt(0) };

@@ -96,7 +96,7 @@ public class TakeoverPlannerTests
     }
 
     [Fact]
-    public void Problems_TwoMastersOrASilentOne_AreNamed()
+    public void Problems_TwoMastersOrAnUnreachableOne_AreNamed()
     {
         var source = new Installation(
             [Master("a"), Master("b")], [new(new("c", 1), "refused", true), new(new("d", 1), "refused", false)]);

@@ -25,7 +25,7 @@ public sealed class RingChangePlannerTests
     [InlineData("closed 4 6", "4>6", RingMovePhase.Stopping, 6, "4>6")]
     [InlineData("closed 4 6", "4>6", RingMovePhase.Switched, 6, "4>6")]
     [InlineData("open 6 4", "4>6", RingMovePhase.Switched, 6, "4>6")]
-    // And the declaration was set back, or is a third one.
+    // And the declaration was reverted, or is a third one.
     [InlineData("open 4 6", "4>6", RingMovePhase.Copying, 4, "4x6")]
     [InlineData("closed 4 6", "4>6", RingMovePhase.Stopping, 4, "4x6")]
     [InlineData("closed 4 6", "4>6", RingMovePhase.Stopping, 5, "4x6 4>5")]

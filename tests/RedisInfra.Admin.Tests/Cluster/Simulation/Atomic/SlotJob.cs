@@ -62,7 +62,7 @@ internal sealed class SlotJob(string id, SimulatedNode source, SimulatedNode des
 
     /// <summary>
     /// CANCELSLOTMIGRATIONS at a source of Valkey's: it serves writes again at once, even when it has told the
-    /// destination to take over and can't take that back.
+    /// destination to take over and can't undo that.
     /// </summary>
     public void CancelAtSource()
     {

@@ -6,7 +6,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Tests.Cluster.Simulation.Broken;
 
-/// <summary>Who leaves is told to hand over and to forget, and isn't made fresh.</summary>
+/// <summary>A leaving member is told to switch over and to forget the others, but isn't reset.</summary>
 internal sealed class LeavesWithoutGoodbye(SimulatedProcess process) : BrokenNodes(process)
 {
     public override async Task<RespValue[]> SendAsync(

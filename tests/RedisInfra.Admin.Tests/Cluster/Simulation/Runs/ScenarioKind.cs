@@ -9,7 +9,7 @@ internal enum ScenarioKind
     /// <summary>The same, and now and then two processes at once, which may not want the same.</summary>
     TwoRebalancers,
 
-    /// <summary>Members leave: shards are emptied or handed over, and those that left are forgotten.</summary>
+    /// <summary>Members leave: shards are emptied or switched over, and those that left are forgotten.</summary>
     Drain,
 
     /// <summary>A cluster is formed of fresh nodes, and looked at again while clients use it.</summary>
