@@ -2,7 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Drift;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;

@@ -7,7 +7,6 @@ using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Events;

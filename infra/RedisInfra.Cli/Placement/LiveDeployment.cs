@@ -12,7 +12,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

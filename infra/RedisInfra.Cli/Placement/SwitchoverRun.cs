@@ -1,7 +1,7 @@
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;

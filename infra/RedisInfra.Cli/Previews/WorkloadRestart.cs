@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Drift;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 
 namespace RedisInfra.Cli.Status;
 

@@ -2,7 +2,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;

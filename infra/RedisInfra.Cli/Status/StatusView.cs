@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 using Spectre.Console.Rendering;

@@ -1,7 +1,6 @@
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Cli.Status;
 

@@ -3,6 +3,7 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
@@ -112,7 +113,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. OrphanRules.Check(declaration, observation, roster),
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
-            .. FlushNotes.Find(declaration, workingPods),
+            .. FlushRules.Find(declaration, workingPods),
             .. LoginRules.Check(observation, workingPods),
             .. ServerRules.FindDisconnections(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
@@ -135,7 +136,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
 
     private static DeploymentHealth CheckPlacement(Declaration declaration, Observation observation, PodRoster roster)
     {
-        if (PlacementRules.For(declaration, observation, roster) is { } rules)
+        if (PlacementFindings.For(declaration, observation, roster) is { } rules)
             return new([.. rules.Check()]) { Predictions = rules.Predict() };
 
         // A preview doesn't read the servers' topology, and leaves unsettled roles to the resource Topology.

@@ -1,6 +1,5 @@
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Health;

@@ -1,7 +1,6 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Health;

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 

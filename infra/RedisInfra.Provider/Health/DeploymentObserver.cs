@@ -5,8 +5,8 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Health;
@@ -63,7 +63,7 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
         var pods = Task.WhenAll(observation.Pods.Select(pod => agents.AskAsync(pod, views, cancellationToken)));
         await Task.WhenAll(pods, views);
         observation = observation with { Pods = [.. await pods], Topologies = [.. await views] };
-        var needsSupply = observation.Knows(Kinds.Node) && PlacementRules.NeedsSupply(declaration, observation);
+        var needsSupply = observation.Knows(Kinds.Node) && PlacementFindings.NeedsSupply(declaration, observation);
         return needsSupply ? await reader.AddSupplyAsync(observation, roster, cancellationToken) : observation;
     }
 

@@ -15,7 +15,6 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;

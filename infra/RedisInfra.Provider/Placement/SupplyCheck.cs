@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
@@ -32,7 +32,7 @@ internal sealed class SupplyCheck(ProviderEnvironment environment, EngineLog log
         if (nodes is null)
             return;
 
-        var findings = new SupplyRules(redundancy, nodes.SupplyOf(nodes.UsableBy(scheduling))).Check();
+        var findings = new SupplyFindings(redundancy, nodes.SupplyOf(nodes.UsableBy(scheduling))).Check();
         foreach (var (_, message) in Finding.Summarize(findings.Where(finding => finding.Level != HealthLevel.Ok)))
             await log.WarnAsync(urn, $"{message}");
     }

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -7,8 +7,8 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Cli.Tests.Status;
 

@@ -11,7 +11,7 @@ using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Security;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Provider.Health;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;

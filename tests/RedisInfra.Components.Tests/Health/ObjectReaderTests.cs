@@ -4,8 +4,8 @@ using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Provider.Health;
 
 namespace RedisInfra.Components.Tests.Health;

@@ -1,8 +1,8 @@
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 

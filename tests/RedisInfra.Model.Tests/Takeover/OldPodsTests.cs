@@ -1,5 +1,5 @@
 using RedisInfra.Contract.Servers;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Sources;

@@ -7,7 +7,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Health;

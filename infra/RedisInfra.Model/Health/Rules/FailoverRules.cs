@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 
 namespace RedisInfra.Model.Health.Rules;

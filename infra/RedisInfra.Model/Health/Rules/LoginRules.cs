@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Slots;

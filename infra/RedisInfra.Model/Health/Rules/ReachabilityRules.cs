@@ -1,5 +1,6 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Redis.Diagnostics;

@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 

@@ -4,6 +4,7 @@ using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;

@@ -1,6 +1,7 @@
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
@@ -110,7 +111,7 @@ internal static class ServerRules
             yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.WritesLost, text);
         }
 
-        foreach (var finding in MemoryGuardRules.Check(pod.Name, health))
+        foreach (var finding in MemoryGuardFindings.Check(pod.Name, health))
             yield return finding;
 
         if (health.FoldersSetAside is { } folders)

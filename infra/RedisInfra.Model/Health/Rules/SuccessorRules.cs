@@ -1,6 +1,7 @@
 using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 
 namespace RedisInfra.Model.Health.Rules;

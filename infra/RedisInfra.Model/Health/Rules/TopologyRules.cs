@@ -1,6 +1,7 @@
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Twemproxy.Ring;

@@ -2,6 +2,7 @@ using RedisInfra.Contract.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.ClusterNodes;

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Drift;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Model.Tests.Health.Rules;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Security;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Model.Tests.Health.Rules;
 

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Drift;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Model.Tests.Health.Rules;

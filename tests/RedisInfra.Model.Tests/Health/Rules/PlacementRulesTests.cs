@@ -2,8 +2,8 @@ using RedisInfra.Contract.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
-using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Tests.Health.Rules;
@@ -32,7 +32,7 @@ public sealed class PlacementRulesTests
             "node a1 (zone a), node b1 (zone b), node c1 (zone c)",
             string.Join(", ", health.Predictions.Select(prediction => prediction.Subject)));
         Assert.All(health.Predictions, prediction => Assert.Equal(FailureOutcome.GoesOn, prediction.Outcome));
-        Assert.False(PlacementRules.NeedsSupply(Declare(cluster), cluster.Seen));
+        Assert.False(PlacementFindings.NeedsSupply(Declare(cluster), cluster.Seen));
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class PlacementRulesTests
         Assert.Equal("RI4985 AtRisk Warn", $"{finding.Message.Code} {finding.Level} {finding.Action}");
         Assert.Contains("If node a1 (zone a) fails, the deployment stops: it has 2 of 3 masters", $"{finding}");
         Assert.Contains(remedy, finding.Message.Remedy);
-        Assert.True(PlacementRules.NeedsSupply(Declare(cluster), cluster.Seen));
+        Assert.True(PlacementFindings.NeedsSupply(Declare(cluster), cluster.Seen));
     }
 
     [Theory]
@@ -156,7 +156,8 @@ public sealed class PlacementRulesTests
             Quorum = quorum,
         };
 
-        var findings = new SupplyRules(new Redundancy("s", FaultTolerance.Zone, [set]), s_threeZones).Check().ToList();
+        var redundancy = new Redundancy("s", FaultTolerance.Zone, [set]);
+        var findings = new SupplyFindings(redundancy, s_threeZones).Check().ToList();
 
         Assert.Equal(remedy is null, findings.Count == 0);
         Assert.All(findings, finding => Assert.Contains(remedy!, finding.Message.Remedy));

@@ -1,5 +1,5 @@
 using RedisInfra.Model.Health;
-using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Health.Findings;
 
 namespace RedisInfra.Model.Tests.Health.Rules;
 

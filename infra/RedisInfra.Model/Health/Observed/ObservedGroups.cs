@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.ClusterNodes;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Observed;
 
 /// <summary>
 /// Finds the places and roles of the declared groups of pods. The roles come from the agents' INFO, because a preview

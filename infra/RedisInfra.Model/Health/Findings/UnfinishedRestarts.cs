@@ -3,7 +3,7 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Findings;
 
 /// <summary>
 /// Finds pods that an interrupted update hasn't restarted. Only commands ask this: an update restarts them itself.

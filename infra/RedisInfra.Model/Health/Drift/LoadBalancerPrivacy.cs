@@ -4,7 +4,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Drift;
 
 /// <summary>Keeps an update of a Service from opening a load balancer that was made private with kubectl.</summary>
 public static partial class LoadBalancerPrivacy

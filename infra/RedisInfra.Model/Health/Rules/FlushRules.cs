@@ -2,13 +2,14 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>A flush is only a note, because many applications flush on purpose.</summary>
-internal static class FlushNotes
+internal static class FlushRules
 {
     /// <summary>A note for each master that was flushed, and for a replica that knows more than its master.</summary>
     public static IEnumerable<Finding> Find(Declaration declaration, IEnumerable<ObservedPod> pods)

@@ -1,7 +1,6 @@
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Health.Observed;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Observed;
 
 /// <summary>Sorts the pods of a namespace by their relation to a deployment.</summary>
 public sealed class PodRoster

@@ -6,10 +6,10 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Findings;
 
 /// <summary>A deployment with replicas survives the loss of any one node or zone, where its pods are now.</summary>
-public sealed class PlacementRules
+public sealed class PlacementFindings
 {
     /// <summary>The remedy of a note about a failure that the deployment doesn't have to survive.</summary>
     internal const string Accepted = "The declared placement.faultTolerance accepts this risk.";
@@ -21,7 +21,8 @@ public sealed class PlacementRules
     private readonly Dictionary<DeclaredGroup, PodGroup> _groups;
     private readonly FailureForecast _forecast;
 
-    private PlacementRules(Redundancy redundancy, Observation observation, Dictionary<DeclaredGroup, PodGroup> groups)
+    private PlacementFindings(
+        Redundancy redundancy, Observation observation, Dictionary<DeclaredGroup, PodGroup> groups)
     {
         _redundancy = redundancy;
         _observation = observation;
@@ -43,12 +44,12 @@ public sealed class PlacementRules
     }
 
     /// <summary>Null if the declaration has no groups, or if the places or roles of the pods aren't known.</summary>
-    internal static PlacementRules? For(Declaration declaration, Observation observation, PodRoster roster)
+    internal static PlacementFindings? For(Declaration declaration, Observation observation, PodRoster roster)
     {
         if (declaration.Redundancy is not { } redundancy)
             return null;
         var groups = new ObservedGroups(declaration, observation, roster).Read(redundancy.Groups);
-        return groups is null ? null : new PlacementRules(redundancy, observation, groups);
+        return groups is null ? null : new PlacementFindings(redundancy, observation, groups);
     }
 
     internal ImmutableArray<Prediction> Predict() => _forecast.PredictAll();
@@ -88,7 +89,7 @@ public sealed class PlacementRules
 
         var supply = _observation.Supply;
         var tooFew = supply?.TooFewFor(declared);
-        var unavoidable = supply is null ? null : new SupplyRules(_redundancy, supply).Check(declared);
+        var unavoidable = supply is null ? null : new SupplyFindings(_redundancy, supply).Check(declared);
         var switched = group is PodGroup.RedisCluster cluster ? MasterSpread.Plan(cluster.Shards) : null;
         return outages.Select(outage => (outage, FindingFor(outage)));
 

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Shared;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Drift;
 
 /// <summary>
 /// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added are left

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Drift;
 
 /// <summary>
 /// Finds the fields in the spec of an object that another manager owns, and that the manifest doesn't have.

@@ -3,10 +3,10 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Findings;
 
 /// <summary>Judges the memory limit of a server, and what its memory guard reports.</summary>
-internal static class MemoryGuardRules
+internal static class MemoryGuardFindings
 {
     /// <summary>The second attempt is the usual way in which the guard finishes a save under heavy writes.</summary>
     private const int UsualFailedAttempts = 1;

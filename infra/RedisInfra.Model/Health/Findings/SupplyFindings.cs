@@ -3,10 +3,10 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Findings;
 
 /// <summary>The Kubernetes cluster has enough nodes and zones for a safe placement of what is declared.</summary>
-public sealed class SupplyRules(Redundancy redundancy, NodeSupply supply)
+public sealed class SupplyFindings(Redundancy redundancy, NodeSupply supply)
 {
     /// <summary>The most additional nodes or zones that a remedy suggests.</summary>
     private const int MaxAddedDomains = 16;
@@ -27,7 +27,7 @@ public sealed class SupplyRules(Redundancy redundancy, NodeSupply supply)
             + $"{NounOf(kind)}.";
         if (!redundancy.MustSurvive(kind))
         {
-            var note = HealthErrors.NoSafePlacement.At(redundancy.Deployment, text, remedy: PlacementRules.Accepted);
+            var note = HealthErrors.NoSafePlacement.At(redundancy.Deployment, text, remedy: PlacementFindings.Accepted);
             return new Finding(HealthLevel.Ok, note);
         }
 

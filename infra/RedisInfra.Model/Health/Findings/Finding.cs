@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Health.Rules;
+namespace RedisInfra.Model.Health.Findings;
 
 /// <summary>One cause for which a deployment isn't ok, or a note.</summary>
 /// <param name="Message">
