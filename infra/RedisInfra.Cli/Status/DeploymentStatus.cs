@@ -110,7 +110,7 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         try
         {
             var observation = await location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
-            var orphans = OrphanRules.Check(declaration, observation, new PodRoster(declaration, observation.Pods));
+            var orphans = OrphanRules.Find(new HealthContext(declaration, observation));
             return Finding.Merge(orphans).Select(finding => finding.ToDiagnostic());
         }
         catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))

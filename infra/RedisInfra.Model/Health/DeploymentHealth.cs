@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Rollout;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
@@ -26,21 +25,16 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
 
     public static DeploymentHealth Evaluate(Declaration declaration, Observation observation)
     {
-        // All other findings would be consequences of the takeover, which nobody should repair.
-        if (SuccessorRules.FindReplacement(observation) is { } replaced)
-            return new([replaced]);
+        // The other rules leave out the symptoms of what these two find, so the faults are determined first.
+        var context = new HealthContext(declaration, observation);
+        context = context with { PodFaults = [.. PodRules.Find(context)] };
+        context = context with { NetworkFaults = [.. ReachabilityRules.Find(context)] };
 
-        var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
-        var restores = observation.UnfinishedRestores.Select(
-            restore => new Finding(HealthLevel.Failing, RestoreSecret.Unfinished(restore.Name, restore.Summary)));
-        List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
-        if (!observation.Knows(Kinds.Pod))
-            return Combine(findings);
-        if (declaration.IsStopped)
-            return Combine(findings.Concat(new StoppedRules(declaration, observation).Check()));
-
-        var pods = CheckPods(declaration, observation);
-        return Combine(findings.Concat(pods.Findings)) with { Predictions = pods.Predictions };
+        var situation = SituationOf(context);
+        var rules = RuleList.All.Where(rule => rule.AppliesIn.HasFlag(situation));
+        var health = Combine(rules.SelectMany(rule => rule.Find(context)));
+        var placement = situation == Situation.Working ? PlacementFindings.For(context) : null;
+        return health with { Predictions = placement?.Predict() ?? [] };
     }
 
     /// <summary>Evaluates what an update from <paramref name="last"/> to <paramref name="target"/> reverts.</summary>
@@ -92,77 +86,17 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     public IEnumerable<Finding> Losses(Declaration target) => Findings
         .Where(finding => finding.Action == UpAction.RevertWithConsent && !finding.Subjects.All(target.HasPod));
 
-    private static DeploymentHealth CheckPods(Declaration declaration, Observation observation)
+    private static Situation SituationOf(HealthContext context)
     {
-        var roster = new PodRoster(declaration, observation.Pods);
-        var causes = FindCauses(declaration, observation, roster);
-        var faultyPods = causes.SelectMany(cause => cause.Subjects).ToHashSet();
-        var uncheckedPods = causes.Where(cause => cause.Level == HealthLevel.Unknown)
-            .SelectMany(cause => cause.Subjects).ToHashSet();
-        var workingPods = roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).ToList();
-        var topologyRules = new TopologyRules(faultyPods, uncheckedPods);
-        var disagreements = observation.Topologies.SelectMany(topologyRules.Check).ToList();
-        var hasFault = causes.Concat(disagreements).Any(finding => finding.Level != HealthLevel.Ok);
-        // While something has failed, that cause matters, and not what a further failure would do.
-        var placement = hasFault ? new DeploymentHealth([]) : CheckPlacement(declaration, observation, roster);
-        ImmutableArray<Finding> findings =
-        [
-            .. causes,
-            .. new CertificateRules(observation, roster).Check(),
-            .. new ExclusivityRules(declaration, observation, roster).Check(),
-            .. OrphanRules.Check(declaration, observation, roster),
-            .. disagreements,
-            .. workingPods.SelectMany(ServerRules.FindRisks),
-            .. FlushRules.Find(declaration, workingPods),
-            .. LoginRules.Check(observation, workingPods),
-            .. ServerRules.FindDisconnections(observation, workingPods),
-            .. new ReplicaRules(observation, workingPods).Check(),
-            .. ClockRules.Check(workingPods),
-            .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
-            .. new RiskRules(declaration, observation, roster).Check(),
-            .. placement.Findings,
-        ];
-        return placement with { Findings = findings };
-    }
+        if (SuccessorRules.Find(context).Any())
+            return Situation.Replaced;
+        if (!context.Observation.Knows(Kinds.Pod))
+            return Situation.PodsUnknown;
+        if (context.Declaration.IsStopped)
+            return Situation.Stopped;
 
-    /// <summary>A server that its peers can't reach comes first, because its replicas are unready for that.</summary>
-    private static List<Finding> FindCauses(Declaration declaration, Observation observation, PodRoster roster)
-    {
-        var ofPods = new PodRules(declaration, observation, roster).Check().ToList();
-        var working = roster.Declared.ExceptBy(ofPods.SelectMany(cause => cause.Subjects), pod => pod.Name);
-        var reachability = new ReachabilityRules(observation, [.. working]);
-        return [.. observation.Topologies.SelectMany(reachability.Check), .. reachability.CheckProxies(), .. ofPods];
-    }
-
-    private static DeploymentHealth CheckPlacement(Declaration declaration, Observation observation, PodRoster roster)
-    {
-        if (PlacementFindings.For(declaration, observation, roster) is { } rules)
-            return new([.. rules.Check()]) { Predictions = rules.Predict() };
-
-        // A preview doesn't read the servers' topology, and leaves unsettled roles to the resource Topology.
-        if (declaration.Redundancy is not { } redundancy || observation.Topologies.IsEmpty)
-            return new([]);
-        var unsettled = HealthErrors.ServerUnchecked.At(
-            redundancy.Deployment,
-            "Pods or roles were changing, so it isn't known what the failure of a node or zone would do.",
-            remedy: "Check again. If it doesn't pass, run `redisinfra up`.");
-        return new([new Finding(HealthLevel.Unknown, unsettled)]);
-    }
-
-    private static Finding Describe(Gap gap)
-    {
-        var subject = gap.Name is null ? Kinds.ResourceOf(gap.Kind) : $"{gap.Kind} {gap.Name}";
-        if (gap.Permission is not { } permission)
-        {
-            var text = $"Kubernetes couldn't be asked: {gap.Reason.TrimEnd('.')}.";
-            return Finding.About(subject, HealthLevel.Unknown, HealthErrors.ObjectsUnchecked, text);
-        }
-
-        // Many users only have permissions in their namespace, and pods show most faults of nodes and volumes.
-        var level = Kinds.IsClusterWide(gap.Kind) ? HealthLevel.Ok : HealthLevel.Unknown;
-        var need = $"Reading this needs the RBAC permission {permission}.";
-        var zones = gap.Kind == Kinds.Node ? " The loss of a zone isn't judged where the zones aren't known." : "";
-        return Finding.About(subject, level, KubernetesErrors.MissingPermission, need + zones);
+        var hasFault = context.Faults.Concat(TopologyRules.Find(context)).Any(found => found.Level != HealthLevel.Ok);
+        return hasFault ? Situation.Faulty : Situation.Working;
     }
 
     private static bool IsAboutADeadNode(Finding finding) =>

@@ -87,6 +87,9 @@ internal sealed class TestDeployment
     /// <summary>Points the last Service at the pods of another instance.</summary>
     public void PointServiceAt(string instance) => Change(Kinds.Service, found => Selecting(found, instance));
 
+    /// <summary>What a single rule is given if the servers report this topology, and no pod has a fault.</summary>
+    public HealthContext ContextWith(ObservedTopology topology) => new(Declared, Seen with { Topologies = [topology] });
+
     public DeploymentHealth Evaluate() => DeploymentHealth.Evaluate(Declared, Seen);
 
     /// <summary>Asserts all findings in their order, each as its code, level, action and subjects.</summary>

@@ -8,7 +8,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Findings;
 
-/// <summary>A deployment with replicas survives the loss of any one node or zone, where its pods are now.</summary>
+/// <summary>Judges what the loss of each node and zone would do to the pods, where they are now.</summary>
 public sealed class PlacementFindings
 {
     /// <summary>The remedy of a note about a failure that the deployment doesn't have to survive.</summary>
@@ -36,19 +36,20 @@ public sealed class PlacementFindings
     /// </summary>
     public static bool NeedsSupply(Declaration declaration, Observation observation)
     {
-        if (For(declaration, observation, new PodRoster(declaration, observation.Pods)) is not { } rules)
+        if (For(new HealthContext(declaration, observation)) is not { } placement)
             return false;
-        var withZones = new FailureForecast(rules._groups.Values, hasSeveralZones: true);
-        return rules._groups.Any(
-            group => rules._redundancy.IsRedundant(group.Key) && withZones.OutagesOf(group.Value).Any());
+        var withZones = new FailureForecast(placement._groups.Values, hasSeveralZones: true);
+        return placement._groups.Any(
+            group => placement._redundancy.IsRedundant(group.Key) && withZones.OutagesOf(group.Value).Any());
     }
 
     /// <summary>Null if the declaration has no groups, or if the places or roles of the pods aren't known.</summary>
-    internal static PlacementFindings? For(Declaration declaration, Observation observation, PodRoster roster)
+    internal static PlacementFindings? For(HealthContext context)
     {
+        var (declaration, observation) = context;
         if (declaration.Redundancy is not { } redundancy)
             return null;
-        var groups = new ObservedGroups(declaration, observation, roster).Read(redundancy.Groups);
+        var groups = new ObservedGroups(declaration, observation, context.Roster).Read(redundancy.Groups);
         return groups is null ? null : new PlacementFindings(redundancy, observation, groups);
     }
 

@@ -8,13 +8,14 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>Clients that connect as the deployment tells them accept the certificate of its servers.</summary>
-internal sealed class CertificateRules(Observation observation, PodRoster roster)
+internal static class CertificateRules
 {
-    public IEnumerable<Finding> Check() => observation.ServedCertificates.SelectMany(Check);
+    public static IEnumerable<Finding> Find(HealthContext context) =>
+        context.Observation.ServedCertificates.SelectMany(certificate => Check(context, certificate));
 
-    private IEnumerable<Finding> Check(ServedCertificate certificate)
+    private static IEnumerable<Finding> Check(HealthContext context, ServedCertificate certificate)
     {
-        var unmatched = observation.BindingHosts.Union(ZookeeperHosts())
+        var unmatched = context.Observation.BindingHosts.Union(ZookeeperHosts(context))
             .Where(host => !certificate.DnsNames.Any(name => Matches(name, host))).ToList();
         if (unmatched.Count > 0)
             yield return Refused($"The servers' certificate isn't valid for {Amounts.List(unmatched)}.");
@@ -33,11 +34,11 @@ internal sealed class CertificateRules(Observation observation, PodRoster roster
     }
 
     /// <summary>An ensemble has no binding. Its servers are reached by the names of their pods.</summary>
-    private IEnumerable<string> ZookeeperHosts()
+    private static IEnumerable<string> ZookeeperHosts(HealthContext context)
     {
-        foreach (var pod in roster.Declared.Where(pod => pod.Container == ServerContainers.Zookeeper))
+        foreach (var pod in context.Roster.Declared.Where(pod => pod.Container == ServerContainers.Zookeeper))
         {
-            var set = observation.Find(Kinds.StatefulSet, pod.Workload ?? "")?.Content;
+            var set = context.Observation.Find(Kinds.StatefulSet, pod.Workload ?? "")?.Content;
             if (set?["spec"]?["serviceName"] is { } service && set["metadata"]?["namespace"] is { } ns)
                 yield return $"{pod.Name}.{service}.{ns}.svc";
         }

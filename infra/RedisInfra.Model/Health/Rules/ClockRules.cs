@@ -8,9 +8,10 @@ namespace RedisInfra.Model.Health.Rules;
 /// <summary>Finds each replica with a <see cref="ClockSkew"/>.</summary>
 internal static class ClockRules
 {
-    public static IEnumerable<Finding> Check(IEnumerable<ObservedPod> pods)
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
-        var servers = pods.Select(pod => (Pod: pod, Info: pod.ReadInfo())).Where(server => server.Info is not null);
+        var servers = context.WorkingPods.Select(pod => (Pod: pod, Info: pod.ReadInfo()))
+            .Where(server => server.Info is not null);
         var shards = servers.GroupBy(server => server.Info!.Text("master_replid"));
         return
             from shard in shards

@@ -8,29 +8,43 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>Nothing but the declared pods serves the deployment's clients, or uses its volumes.</summary>
-internal sealed class ExclusivityRules(Declaration declaration, Observation observation, PodRoster roster)
+internal static class ExclusivityRules
 {
-    public IEnumerable<Finding> Check() =>
-    [
-        .. roster.Undeclared.Where(pod => !pod.IsTerminating && !IsLeftByARemovedSet(pod)).Select(UndeclaredPod),
-        .. declaration.Workloads.SelectMany(SurplusServers),
-        .. CheckServicesAndPvcs(),
-        .. SecondBudgets(),
-    ];
+    public static IEnumerable<Finding> Find(HealthContext context)
+    {
+        // Each pod of a stopped deployment already has a finding.
+        if (context.Declaration.IsStopped)
+            return CheckServicesAndPvcs(context);
+
+        var undeclared = context.Roster.Undeclared
+            .Where(pod => !pod.IsTerminating && !IsLeftByARemovedSet(context.Declaration, pod));
+        return
+        [
+            .. undeclared.Select(pod => UndeclaredPod(context, pod)),
+            .. context.Declaration.Workloads.SelectMany(workload => SurplusServers(context.Roster, workload)),
+            .. CheckServicesAndPvcs(context),
+            .. SecondBudgets(context),
+        ];
+    }
 
     /// <summary>Finds Services that lead clients to other servers, and PVCs that other pods mount.</summary>
-    public IEnumerable<Finding> CheckServicesAndPvcs() =>
-    [
-        .. declaration.OfKind(Kinds.Service).Select(MisledService).OfType<Finding>(),
-        .. declaration.Objects.Where(declared => declared.IsAlias).Select(FormerPods).OfType<Finding>(),
-        .. ForeignVolumeUsers(),
-    ];
-
-    private Finding UndeclaredPod(ObservedPod pod)
+    private static IEnumerable<Finding> CheckServicesAndPvcs(HealthContext context)
     {
-        var workload = observation.Objects.FirstOrDefault(
+        var services = context.Declaration.OfKind(Kinds.Service);
+        var aliases = context.Declaration.Objects.Where(declared => declared.IsAlias);
+        return
+        [
+            .. services.Select(service => MisledService(context, service)).OfType<Finding>(),
+            .. aliases.Select(alias => FormerPods(context.Observation, alias)).OfType<Finding>(),
+            .. ForeignVolumeUsers(context),
+        ];
+    }
+
+    private static Finding UndeclaredPod(HealthContext context, ObservedPod pod)
+    {
+        var workload = context.Observation.Objects.FirstOrDefault(
             found => found.Kind is Kinds.StatefulSet or Kinds.Deployment && found.Name == pod.Workload);
-        var isWorkloadDeclared = declaration.Workloads.Any(declared => declared.Name == pod.Workload);
+        var isWorkloadDeclared = context.Declaration.Workloads.Any(declared => declared.Name == pod.Workload);
         // Pulumi deletes workloads at the very end of an update, and a scaled workload deletes its pods a moment later.
         var isLeaving = isWorkloadDeclared ? workload?.IsScaledByPulumi : workload?.IsAppliedByPulumi;
         if (isLeaving is true)
@@ -39,7 +53,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
                 pod.Name, HealthLevel.AtRisk, HealthErrors.UpdateUnfinished, "The pod isn't declared any more.");
         }
 
-        if (isWorkloadDeclared || WouldBeAdopted(pod))
+        if (isWorkloadDeclared || WouldBeAdopted(context.Declaration, pod))
             return SurplusPod(pod);
 
         var level = pod.IsReady && MayHaveOwnWrites(pod) ? HealthLevel.Failing : HealthLevel.AtRisk;
@@ -51,14 +65,16 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     }
 
     /// <summary>A StatefulSet that is created again adopts its orphaned pods, and deletes the surplus ones.</summary>
-    private bool WouldBeAdopted(ObservedPod pod) => pod.Workload is null && declaration.OfKind(Kinds.StatefulSet)
-        .Any(statefulSet => StatefulSetPods.IsPodOf(statefulSet.Name, pod.Name) && statefulSet.Selects(pod.Labels));
+    private static bool WouldBeAdopted(Declaration declaration, ObservedPod pod) =>
+        pod.Workload is null && declaration.OfKind(Kinds.StatefulSet).Any(
+            statefulSet => StatefulSetPods.IsPodOf(statefulSet.Name, pod.Name) && statefulSet.Selects(pod.Labels));
 
     /// <summary><see cref="OrphanRules"/> reports such a pod.</summary>
-    private bool IsLeftByARemovedSet(ObservedPod pod) => pod.IsOrphan && !WouldBeAdopted(pod);
+    private static bool IsLeftByARemovedSet(Declaration declaration, ObservedPod pod) =>
+        pod.IsOrphan && !WouldBeAdopted(declaration, pod);
 
     /// <summary>Kubernetes may remove any pod of a Deployment, so all servers with data count.</summary>
-    private IEnumerable<Finding> SurplusServers(DeclaredObject workload)
+    private static IEnumerable<Finding> SurplusServers(PodRoster roster, DeclaredObject workload)
     {
         if (workload is not { Kind: Kinds.Deployment, Replicas: { } replicas })
             return [];
@@ -108,14 +124,14 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         return pod.Container == ServerContainers.Redis ? !hasNoServer : pod.IsReady;
     }
 
-    private Finding? MisledService(DeclaredObject declared)
+    private static Finding? MisledService(HealthContext context, DeclaredObject declared)
     {
-        if (observation.Find(Kinds.Service, declared.Name) is not { IsTerminating: false } service)
+        if (context.Observation.Find(Kinds.Service, declared.Name) is not { IsTerminating: false } service)
             return null;
 
-        var targets = ForeignTargets(service);
+        var targets = ForeignTargets(context, service);
         if (targets.Count == 0)
-            return declared.IsAlias ? DeadAlias(service) : null;
+            return declared.IsAlias ? DeadAlias(context.Roster, service) : null;
 
         var names = Amounts.List(targets.Select(target => target.Name));
         var misled = Finding.About(
@@ -138,11 +154,11 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     /// and the endpoints may be unreadable. The consent to switch an alias isn't based on this list, but on the
     /// provider's AliasServices, which also knows the routes of the last update, and aliases in other namespaces.
     /// </summary>
-    private List<(string Name, string Uid)> ForeignTargets(ObservedObject service)
+    private static List<(string Name, string Uid)> ForeignTargets(HealthContext context, ObservedObject service)
     {
-        var own = roster.All.Select(pod => pod.Name).ToHashSet();
-        var endpoints = observation.Endpoints.Where(endpoint => endpoint.Service == service.Name).ToList();
-        var pods = observation.Pods
+        var own = context.Roster.All.Select(pod => pod.Name).ToHashSet();
+        var endpoints = context.Observation.Endpoints.Where(endpoint => endpoint.Service == service.Name).ToList();
+        var pods = context.Observation.Pods
             .Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating && !pod.IsStopped)
             .Where(pod => service.Selects(pod.Labels) || endpoints.Any(endpoint => endpoint.Pod == pod.Name))
             .Select(pod => (pod.Name, pod.Uid));
@@ -160,7 +176,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     }
 
     /// <summary>The selector of an alias isn't declared, so the alias is judged by where it leads.</summary>
-    private Finding? DeadAlias(ObservedObject service)
+    private static Finding? DeadAlias(PodRoster roster, ObservedObject service)
     {
         if (roster.Declared.Count == 0)
             return null;
@@ -173,7 +189,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     }
 
     /// <summary>A changed Service only leads new connections elsewhere. Open connections stay at their pods.</summary>
-    private Finding? FormerPods(DeclaredObject alias)
+    private static Finding? FormerPods(Observation observation, DeclaredObject alias)
     {
         var annotations = observation.Find(Kinds.Service, alias.Name)?.Content["metadata"]?["annotations"];
         var former = $"{annotations?[DeclaredObject.FormerPodsAnnotation]}".Split(',');
@@ -185,11 +201,12 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         return Finding.About($"{alias}", HealthLevel.Failing, TakeoverErrors.FormerPodsRun, text);
     }
 
-    private IEnumerable<Finding> ForeignVolumeUsers()
+    private static IEnumerable<Finding> ForeignVolumeUsers(HealthContext context)
     {
-        var own = roster.All.Select(pod => pod.Name).ToHashSet();
-        var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).Union(declaration.StoppedPvcs ?? []).ToHashSet();
-        foreach (var pod in observation.Pods.Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating))
+        var own = context.Roster.All.Select(pod => pod.Name).ToHashSet();
+        var pvcs = context.Roster.Declared.SelectMany(pod => pod.DataPvcs)
+            .Union(context.Declaration.StoppedPvcs ?? []).ToHashSet();
+        foreach (var pod in context.Observation.Pods.Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating))
         {
             if (pod.Pvcs.FirstOrDefault(pvcs.Contains) is not { } pvc)
                 continue;
@@ -199,11 +216,12 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     }
 
     /// <summary>Kubernetes refuses to evict a pod that two PodDisruptionBudgets select.</summary>
-    private IEnumerable<Finding> SecondBudgets()
+    private static IEnumerable<Finding> SecondBudgets(HealthContext context)
     {
-        var declared = declaration.OfKind(Kinds.Budget).ToList();
-        var guarded = roster.Declared.Where(pod => declared.Any(budget => budget.Selects(pod.Labels))).ToList();
-        return observation.Objects
+        var declared = context.Declaration.OfKind(Kinds.Budget).ToList();
+        var guarded = context.Roster.Declared
+            .Where(pod => declared.Any(budget => budget.Selects(pod.Labels))).ToList();
+        return context.Observation.Objects
             .Where(found => found is { Kind: Kinds.Budget, IsAppliedByPulumi: false })
             .Where(found => !declared.Any(budget => budget.Name == found.Name))
             .Where(found => guarded.Any(pod => found.Selects(pod.Labels)))

@@ -9,25 +9,25 @@ namespace RedisInfra.Model.Health.Rules;
 /// The settings that decide about a failover are as declared. Agents don't report them as changed by hand, because
 /// drains and updates set them in running servers. The resource Topology reverts each one that is reported here.
 /// </summary>
-/// <param name="pods">The declared pods that work.</param>
-internal sealed class FailoverRules(IReadOnlyList<ObservedPod> pods)
+internal static class FailoverRules
 {
     private const string Priority = "replica-priority";
 
-    /// <summary>An agent keeps its member from being promoted until it has joined, and while its pod stops.</summary>
-    private readonly HashSet<string> _podsAtRest =
-        [.. pods.Where(pod => pod is { IsReady: true, IsTerminating: false }).Select(pod => pod.Name)];
-
-    public IEnumerable<Finding> Check(ObservedTopology topology)
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
-        var findings = topology switch
-        {
-            ObservedTopology.RedisCluster cluster => CheckCluster(cluster),
-            ObservedTopology.SentinelSet set => CheckSet(set),
-            _ => [],
-        };
-        return findings.Where(finding => finding.Subjects.All(_podsAtRest.Contains));
+        // An agent keeps its member from being promoted until it has joined, and while its pod stops.
+        var podsAtRest = context.WorkingPods.Where(pod => pod is { IsReady: true, IsTerminating: false })
+            .Select(pod => pod.Name).ToHashSet();
+        return context.Observation.Topologies.SelectMany(Check)
+            .Where(finding => finding.Subjects.All(podsAtRest.Contains));
     }
+
+    private static IEnumerable<Finding> Check(ObservedTopology topology) => topology switch
+    {
+        ObservedTopology.RedisCluster cluster => CheckCluster(cluster),
+        ObservedTopology.SentinelSet set => CheckSet(set),
+        _ => [],
+    };
 
     private static IEnumerable<Finding> CheckCluster(ObservedTopology.RedisCluster cluster)
     {

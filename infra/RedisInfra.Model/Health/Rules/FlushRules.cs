@@ -3,7 +3,6 @@ using RedisInfra.Contract.Errors;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Findings;
-using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Health.Rules;
@@ -12,13 +11,14 @@ namespace RedisInfra.Model.Health.Rules;
 internal static class FlushRules
 {
     /// <summary>A note for each master that was flushed, and for a replica that knows more than its master.</summary>
-    public static IEnumerable<Finding> Find(Declaration declaration, IEnumerable<ObservedPod> pods)
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
+        var pods = context.WorkingPods;
         var members = pods.Select(pod => new MemberFlushes(pod.Name, Shard: 0, pod.Agent?.Flushes)).ToList();
         var masters = pods.Where(pod => pod.ReadInfo()?.Text("role") == "master").Select(pod => pod.Name).ToHashSet();
         var witnesses = RestoreSources.LossesOf(members).Select(WitnessOf).Union(masters).ToHashSet();
         return members.Where(member => member.Flushes is [_, ..] && witnesses.Contains(member.Pod))
-            .Select(member => For(declaration, member));
+            .Select(member => For(context.Declaration, member));
 
         string WitnessOf(FlushLoss loss)
         {

@@ -11,11 +11,11 @@ internal static class LoginRules
     /// <summary>Advice must not suggest these without a warning: they reveal or change the system users.</summary>
     private static readonly string[] s_revealing = ["config", "acl"];
 
-    public static IEnumerable<Finding> Check(Observation observation, IReadOnlyList<ObservedPod> pods) =>
+    public static IEnumerable<Finding> Find(HealthContext context) =>
     [
-        .. observation.Passwords.SelectMany(CheckSecret),
-        .. FindSeveralPasswords(pods),
-        .. FindDeniedCommands(pods),
+        .. context.Observation.Passwords.SelectMany(CheckSecret),
+        .. FindSeveralPasswords(context.WorkingPods),
+        .. FindDeniedCommands(context.WorkingPods),
     ];
 
     private static IEnumerable<Finding> CheckSecret(ObservedPassword password)

@@ -18,13 +18,13 @@ internal static class ObjectRules
     private static readonly string[] s_immutableFields =
         ["spec.selector", "spec.serviceName", "spec.volumeClaimTemplates", "spec.podManagementPolicy"];
 
-    public static IEnumerable<Finding> Check(Declaration declaration, Observation observation) => declaration.Objects
-        .Where(declared => observation.Knows(declared.Kind, declared.Name))
-        .SelectMany(declared => observation.Find(declared.Kind, declared.Name) switch
+    public static IEnumerable<Finding> Find(HealthContext context) => context.Declaration.Objects
+        .Where(declared => context.Observation.Knows(declared.Kind, declared.Name))
+        .SelectMany(declared => context.Observation.Find(declared.Kind, declared.Name) switch
         {
             null => [Missing(declared)],
             { IsTerminating: true } found => [Terminating(found)],
-            var found => Differences(declared, found, declaration.IsStopped),
+            var found => Differences(declared, found, context.Declaration.IsStopped),
         });
 
     /// <summary>Whether somebody has changed the selector of an object.</summary>

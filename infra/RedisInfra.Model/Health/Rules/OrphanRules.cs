@@ -1,7 +1,5 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Findings;
-using RedisInfra.Model.Health.Observed;
 
 namespace RedisInfra.Model.Health.Rules;
 
@@ -12,12 +10,13 @@ public static class OrphanRules
     public const string RingLabel = "redisinfra.io/ring";
 
     /// <summary>These findings fail no update, because Pulumi only deletes after all other steps.</summary>
-    public static IEnumerable<Finding> Check(Declaration declaration, Observation observation, PodRoster roster)
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
         // No declared Service selects the pods of a removed shard with replicas.
-        var groups = declaration.Groups ?? [];
-        var ofPools = observation.Pods.Where(pod => groups.Contains(pod.Labels.GetValueOrDefault(RingLabel)));
-        var orphans = roster.All.UnionBy(ofPools, pod => pod.Name).Where(pod => pod.IsOrphan && !pod.IsTerminating);
+        var groups = context.Declaration.Groups ?? [];
+        var ofPools = context.Observation.Pods.Where(pod => groups.Contains(pod.Labels.GetValueOrDefault(RingLabel)));
+        var orphans = context.Roster.All.UnionBy(ofPools, pod => pod.Name)
+            .Where(pod => pod.IsOrphan && !pod.IsTerminating);
         return orphans.Select(pod => Finding.About(
             pod.Name, HealthLevel.AtRisk, HealthErrors.UpdateUnfinished,
             "The pod runs without its StatefulSet, so nothing would replace it.",

@@ -12,33 +12,36 @@ namespace RedisInfra.Model.Health.Rules;
 /// Every declared pod exists and works. A pod that doesn't work gets exactly one finding: the deepest cause that the
 /// observation shows.
 /// </summary>
-internal sealed class PodRules(Declaration declaration, Observation observation, PodRoster roster)
+internal static class PodRules
 {
     /// <summary>A new certificate may be valid by the servers' clocks, but not yet by the API server's.</summary>
     private static readonly TimeSpan s_clockSkew = TimeSpan.FromMinutes(5);
 
-    /// <summary>The findings, whose subjects are the pods that don't work.</summary>
-    public IEnumerable<Finding> Check() => declaration.Workloads.SelectMany(Check);
+    /// <summary>The findings become <see cref="HealthContext.PodFaults"/>, so they can't depend on any fault.</summary>
+    public static IEnumerable<Finding> Find(HealthContext context) =>
+        context.Declaration.Workloads.SelectMany(workload => Check(context, workload));
 
-    private IEnumerable<Finding> Check(DeclaredObject workload)
+    private static IEnumerable<Finding> Check(HealthContext context, DeclaredObject workload)
     {
-        var pods = roster.PodsOf(workload).ToList();
-        var size = workload.Replicas ?? SizeOfAutoscaled(workload);
+        var pods = context.Roster.PodsOf(workload).ToList();
+        var size = workload.Replicas ?? SizeOfAutoscaled(context.Observation, workload);
         // A Deployment replaces a terminating pod at once, under another name.
         if (workload.Kind == Kinds.Deployment && pods.Count(pod => pod.IsReady) >= size)
             pods.RemoveAll(pod => pod.IsTerminating);
 
         // A replica is unready while its master is down, so the other pods have the cause.
         var byRole = pods.ToLookup(IsUnreadyReplica);
-        var findings = byRole[false].Select(CauseOf).Concat(MissingPods(workload, size, pods))
-            .Concat(byRole[true].Select(CauseOf)).OfType<Finding>();
+        var findings = byRole[false].Select(pod => CauseOf(context, pod))
+            .Concat(MissingPods(workload, size, pods))
+            .Concat(byRole[true].Select(pod => CauseOf(context, pod))).OfType<Finding>();
         var hasReadyPod = pods.Any(pod => pod.IsReady);
-        var isDown = !hasReadyPod && !ObjectRules.IsForMonitoring(workload) && !AreAllSlotsElsewhere(workload);
+        var isDown = !hasReadyPod && !ObjectRules.IsForMonitoring(workload)
+            && !AreAllSlotsElsewhere(context.Observation, workload);
         return isDown ? findings.Select(finding => finding with { Level = HealthLevel.Failing }) : findings;
     }
 
     /// <summary>No client needs the new shard of a Redis Cluster before that shard has slots.</summary>
-    private bool AreAllSlotsElsewhere(DeclaredObject workload)
+    private static bool AreAllSlotsElsewhere(Observation observation, DeclaredObject workload)
     {
         var members = observation.Topologies.OfType<ObservedTopology.RedisCluster>()
             .SelectMany(cluster => cluster.Views.Live);
@@ -49,7 +52,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     private static bool IsUnreadyReplica(ObservedPod pod) => !pod.IsReady && pod.ReadInfo()?.Text("role") == "slave";
 
     /// <summary>An autoscaler may choose the size, but without any pod nothing serves the clients.</summary>
-    private int SizeOfAutoscaled(DeclaredObject workload) =>
+    private static int SizeOfAutoscaled(Observation observation, DeclaredObject workload) =>
         Math.Max(1, observation.Find(workload.Kind, workload.Name)?.Replicas ?? 0);
 
     private static IEnumerable<Finding> MissingPods(DeclaredObject workload, int size, List<ObservedPod> pods)
@@ -60,14 +63,18 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         return missing.Select(name => Finding.About(name, HealthLevel.AtRisk, HealthErrors.PodMissing));
     }
 
-    private Finding? CauseOf(ObservedPod pod) =>
-        NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? CutOffReplica(pod)
-        ?? CauseInside(pod) ?? AgentUnreachable(pod);
+    private static Finding? CauseOf(HealthContext context, ObservedPod pod) =>
+        NodeDown(context.Observation, pod)
+        ?? NodeUnreachable(context, pod)
+        ?? CertificateInvalid(context.Observation, pod)
+        ?? CutOffReplica(context.Observation, pod)
+        ?? CauseInside(context.Roster, pod)
+        ?? AgentUnreachable(pod);
 
     /// <summary>A server that loads its data doesn't know that it was killed, so the terminations are added.</summary>
-    private Finding? CauseInside(ObservedPod pod)
+    private static Finding? CauseInside(PodRoster roster, ObservedPod pod)
     {
-        if ((ServerRules.FindFailure(pod) ?? FarBehind(pod) ?? NotReady(pod)) is not { } finding)
+        if ((ServerFailures.Find(pod) ?? FarBehind(pod) ?? NotReady(roster, pod)) is not { } finding)
             return null;
 
         var text = finding.Message.Text;
@@ -76,12 +83,13 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         return finding with { Message = finding.Message with { Text = text + string.Concat(sentences) } };
     }
 
-    private Finding? NodeDown(ObservedPod pod)
+    private static Finding? NodeDown(Observation observation, ObservedPod pod)
     {
-        if (NodeOf(pod) is not { IsReady: false } node)
+        if (NodeOf(observation, pod) is not { IsReady: false } node)
             return null;
         var since = node.Since is { } time ? $" since {Format(time)}" : "";
-        var message = HealthErrors.NodeNotReady.At(DescribeNodeOf(pod), $"The node hasn't been ready{since}.");
+        var message = HealthErrors.NodeNotReady.At(
+            DescribeNodeOf(observation, pod), $"The node hasn't been ready{since}.");
         if (node.IsDeleted)
         {
             var remedy = $"Let the node join again. {DestructiveAdvice.ReplaceNode(node.Name, deletesNode: false)}.";
@@ -92,28 +100,28 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     }
 
     /// <summary>Kubernetes notices a dead node only after 40 s, and many users may not read Nodes at all.</summary>
-    private Finding? NodeUnreachable(ObservedPod pod)
+    private static Finding? NodeUnreachable(HealthContext context, ObservedPod pod)
     {
         // A pod without an agent, such as HAProxy, wasn't asked, so the other pods of its node decide.
-        var onNode = roster.All.Where(other => other.Node == pod.Node).ToList();
+        var onNode = context.Roster.All.Where(other => other.Node == pod.Node).ToList();
         var hasTunnelFailed = onNode.Any(other => other.AgentFailure is { IsNodeUnreachable: true });
         if (!hasTunnelFailed || onNode.Any(other => other.Agent is not null))
             return null;
-        var message = HealthErrors.NodeUnreachable.At(DescribeNodeOf(pod));
+        var message = HealthErrors.NodeUnreachable.At(DescribeNodeOf(context.Observation, pod));
         return new Finding(HealthLevel.Unknown, message) { Subjects = [pod.Name] };
     }
 
-    private ObservedNode? NodeOf(ObservedPod pod) =>
+    private static ObservedNode? NodeOf(Observation observation, ObservedPod pod) =>
         observation.Nodes.FirstOrDefault(node => node.Name == pod.NeededNode);
 
     /// <summary>The zone shows whether several dead nodes have a common cause.</summary>
-    private string DescribeNodeOf(ObservedPod pod)
+    private static string DescribeNodeOf(Observation observation, ObservedPod pod)
     {
         var node = $"node {pod.NeededNode}";
-        return NodeOf(pod)?.Zone is { Length: > 0 } zone ? $"{node} (zone {zone})" : node;
+        return NodeOf(observation, pod)?.Zone is { Length: > 0 } zone ? $"{node} (zone {zone})" : node;
     }
 
-    private Finding? CertificateInvalid(ObservedPod pod)
+    private static Finding? CertificateInvalid(Observation observation, ObservedPod pod)
     {
         var now = observation.Time;
         var invalid = observation.Certificates.FirstOrDefault(certificate =>
@@ -130,7 +138,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     }
 
     /// <summary>A replica can't tell whether it is cut off, or its set is down. The observation can.</summary>
-    private Finding? CutOffReplica(ObservedPod pod)
+    private static Finding? CutOffReplica(Observation observation, ObservedPod pod)
     {
         var set = observation.Topologies.OfType<ObservedTopology.SentinelSet>()
             .FirstOrDefault(set => set.Declared.AllPods.Contains(pod.Name));
@@ -151,7 +159,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         ? Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ReplicaLags)
         : null;
 
-    private Finding? NotReady(ObservedPod pod)
+    private static Finding? NotReady(PodRoster roster, ObservedPod pod)
     {
         if (pod.IsReady)
             return null;
@@ -160,7 +168,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         // The agent knows why a server doesn't serve, but only Kubernetes knows why its container doesn't run.
         if (pod.Agent?.Status is { IsReady: false } status && !pod.IsTerminating)
             reason = pod.IsRunning ? status.Reason : $"{pod.State}; {status.Reason}";
-        var remedy = IsLeftOutOfEnsemble(pod)
+        var remedy = IsLeftOutOfEnsemble(roster, pod)
             ? "If that lasts for minutes, its election may be waiting on dead connections. "
                 + $"Run `redisinfra restart NAME {pod.Name}`."
             : null;
@@ -170,7 +178,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     }
 
     /// <summary>Whether a ZooKeeper server runs without a leader, although the others have one.</summary>
-    private bool IsLeftOutOfEnsemble(ObservedPod pod)
+    private static bool IsLeftOutOfEnsemble(PodRoster roster, ObservedPod pod)
     {
         var isElecting = pod is { Container: ServerContainers.Zookeeper, IsRunning: true, IsTerminating: false }
             && pod.Agent?.Status?.Reason.Contains("not currently serving", StringComparison.Ordinal) is true;

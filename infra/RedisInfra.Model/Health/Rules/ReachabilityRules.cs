@@ -11,61 +11,65 @@ namespace RedisInfra.Model.Health.Rules;
 /// The servers on other nodes can connect to each server. A tunnel enters a pod through its kubelet, so it also works
 /// behind a firewall that keeps all clients out. And Redis regards a member as alive for as long as that member sends.
 /// </summary>
-/// <param name="pods">The declared pods that work.</param>
-internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<ObservedPod> pods)
+internal static class ReachabilityRules
 {
     private const string Repair = "Check the node's firewall and network plugin, and the NetworkPolicies.";
 
     /// <summary>The peers of a new pod may still wait for a connection to the address of its predecessor.</summary>
     private static readonly TimeSpan s_reconnectTime = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<string, string?> _nodeOf =
-        observation.Pods.ToDictionary(pod => pod.Name, pod => pod.Node);
-
-    private readonly HashSet<string> _settledPods =
-        [.. pods.Where(pod => observation.Time - pod.CreatedAt > s_reconnectTime).Select(pod => pod.Name)];
-
-    public IEnumerable<Finding> Check(ObservedTopology topology) => topology switch
+    /// <summary>The findings become <see cref="HealthContext.NetworkFaults"/>, so they can't depend on those.</summary>
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
-        ObservedTopology.RedisCluster cluster => CheckCluster(cluster.Name, cluster.Views),
-        ObservedTopology.SentinelSet set => CheckSet(set),
-        _ => [],
-    };
+        var faulty = context.PodFaults.SelectMany(fault => fault.Subjects);
+        var pods = context.Roster.Declared.ExceptBy(faulty, pod => pod.Name).ToList();
+        var settled = pods.Where(pod => context.Observation.Time - pod.CreatedAt > s_reconnectTime);
+        var network = new Network(
+            context.Observation.Pods.ToDictionary(pod => pod.Name, pod => pod.Node),
+            [.. settled.Select(pod => pod.Name)]);
+        var ofServers = context.Observation.Topologies.SelectMany(topology => topology switch
+        {
+            ObservedTopology.RedisCluster cluster => CheckCluster(network, cluster.Name, cluster.Views),
+            ObservedTopology.SentinelSet set => CheckSet(network, set),
+            _ => [],
+        });
+        return [.. ofServers, .. CheckProxies(network, pods)];
+    }
 
     /// <summary>One proxy is enough, because its clients get errors.</summary>
-    public IEnumerable<Finding> CheckProxies() =>
+    private static IEnumerable<Finding> CheckProxies(Network network, IEnumerable<ObservedPod> pods) =>
         from proxy in pods
         from server in proxy.Agent?.Health?.UnreachablePods ?? []
-        where _settledPods.Contains(server)
+        where network.SettledPods.Contains(server)
         group $"{proxy.Name} on {proxy.Node}" by server into proxies
         let message = ServerErrors.Unreachable.At(
-            $"node {NodeOf(proxies.Key)}",
+            $"node {network.NodeOf(proxies.Key)}",
             $"The server runs, but requests for its keys fail, because {Amounts.List(proxies, Amounts.MaxNamed)} "
             + "can't connect to it.",
             remedy: Repair)
         select new Finding(HealthLevel.Failing, message) { Subjects = [proxies.Key] };
 
-    private IEnumerable<Finding> CheckCluster(string name, ObservedCluster views)
+    private static IEnumerable<Finding> CheckCluster(Network network, string name, ObservedCluster views)
     {
         var waiting = views.Live.ToDictionary(view => view.Member.Name, OverduePeersOf);
         foreach (var member in views.Live)
         {
             var opinions = waiting.Select(viewer => (viewer.Key, viewer.Value.Contains(member.Self.Id.Value)));
-            if (!IsUnreachable(member.Member.Name, opinions))
+            if (!IsUnreachable(network, member.Member.Name, opinions))
                 continue;
             if (!member.Self.HasSlots)
             {
-                yield return Describe(member.Member.Name);
+                yield return Describe(network, member.Member.Name);
                 continue;
             }
 
             var replica = views.ReplicasOf(member.Self.Id)
                 .Where(view => view.KeyCount > 0 || member.KeyCount == 0)
-                .FirstOrDefault(view => NodeOf(view.Member.Name) != NodeOf(member.Member.Name));
+                .FirstOrDefault(view => network.NodeOf(view.Member.Name) != network.NodeOf(member.Member.Name));
             var advice = replica is null
                 ? null
                 : DestructiveAdvice.ForceFailover(name, member.Member.Name, replica.Member.Name);
-            yield return Describe(member.Member.Name, HealthLevel.Failing, advice);
+            yield return Describe(network, member.Member.Name, HealthLevel.Failing, advice);
         }
     }
 
@@ -82,11 +86,14 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
     }
 
     /// <summary>The Sentinels replace a master that they can't reach, so it is one of the replicas by now.</summary>
-    private IEnumerable<Finding> CheckSet(ObservedTopology.SentinelSet set)
+    private static IEnumerable<Finding> CheckSet(Network network, ObservedTopology.SentinelSet set)
     {
         return set.Declared.AllPods
-            .Where(pod => IsUnreachable(pod, set.Views.Watching.Select(sentinel => OpinionOf(sentinel, pod))))
-            .Select(pod => Describe(pod));
+            .Where(pod => IsUnreachable(network, pod, OpinionsAbout(pod)))
+            .Select(pod => Describe(network, pod));
+
+        IEnumerable<(string, bool)> OpinionsAbout(string pod) =>
+            set.Views.Watching.Select(sentinel => OpinionOf(sentinel, pod));
 
         (string, bool) OpinionOf(ObservedSentinel sentinel, string pod) => (
             set.NameOf(sentinel.Endpoint),
@@ -94,19 +101,26 @@ internal sealed class ReachabilityRules(Observation observation, IReadOnlyList<O
     }
 
     /// <summary>Whether a pod works, but most of its peers on other nodes miss it.</summary>
-    private bool IsUnreachable(string name, IEnumerable<(string Peer, bool MissesIt)> opinions)
+    private static bool IsUnreachable(Network network, string name, IEnumerable<(string Peer, bool MissesIt)> opinions)
     {
-        var elsewhere = opinions.Where(opinion => NodeOf(opinion.Peer) != NodeOf(name)).ToList();
-        return _settledPods.Contains(name) && 2 * elsewhere.Count(opinion => opinion.MissesIt) > elsewhere.Count;
+        var elsewhere = opinions.Where(opinion => network.NodeOf(opinion.Peer) != network.NodeOf(name)).ToList();
+        var isMissedByMost = 2 * elsewhere.Count(opinion => opinion.MissesIt) > elsewhere.Count;
+        return network.SettledPods.Contains(name) && isMissedByMost;
     }
 
-    private string? NodeOf(string pod) => _nodeOf.GetValueOrDefault(pod);
-
-    private Finding Describe(string pod, HealthLevel level = HealthLevel.AtRisk, string? advice = null)
+    private static Finding Describe(
+        Network network, string pod, HealthLevel level = HealthLevel.AtRisk, string? advice = null)
     {
         var message = ServerErrors.Unreachable.At(
-            $"node {NodeOf(pod)}", "The server runs, but the servers on other nodes can't connect to it.",
+            $"node {network.NodeOf(pod)}", "The server runs, but the servers on other nodes can't connect to it.",
             remedy: advice is null ? Repair : $"{Repair} {advice}.");
         return new(level, message) { Subjects = [pod] };
+    }
+
+    /// <summary>Where the pods run, and which of them can be judged.</summary>
+    /// <param name="SettledPods">The pods that work, and to which their peers have had time to connect.</param>
+    private sealed record Network(Dictionary<string, string?> NodeByPod, HashSet<string> SettledPods)
+    {
+        public string? NodeOf(string pod) => NodeByPod.GetValueOrDefault(pod);
     }
 }

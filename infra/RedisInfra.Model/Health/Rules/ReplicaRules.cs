@@ -9,12 +9,12 @@ namespace RedisInfra.Model.Health.Rules;
 /// <summary>
 /// A replica whose link is up has the keys of its master. Redis itself doesn't notice if a replica was written to.
 /// </summary>
-/// <param name="pods">The declared pods that work.</param>
-internal sealed class ReplicaRules(Observation observation, IReadOnlyList<ObservedPod> pods)
+internal static class ReplicaRules
 {
-    public IEnumerable<Finding> Check()
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
-        List<Answer> answers = [.. AnswersOfAgents(), .. AnswersOfSets()];
+        List<Answer> answers =
+            [.. AnswersOfAgents(context), .. AnswersOfSets(context.Observation, context.WorkingPods)];
         var masters = answers.Where(answer => answer.IsMaster).ToLookup(answer => answer.Sample.ReplicationId);
         var differences =
             from replica in answers
@@ -25,10 +25,10 @@ internal sealed class ReplicaRules(Observation observation, IReadOnlyList<Observ
         return differences.DistinctBy(finding => finding.Subjects[0]);
     }
 
-    private IEnumerable<Answer> AnswersOfAgents()
+    private static IEnumerable<Answer> AnswersOfAgents(HealthContext context)
     {
-        var membersAtRest = MembersOfClustersAtRest();
-        foreach (var pod in pods)
+        var membersAtRest = MembersOfClustersAtRest(context.Observation);
+        foreach (var pod in context.WorkingPods)
         {
             if (pod.ReadInfo() is not { IsLoading: false } info)
                 continue;
@@ -47,7 +47,7 @@ internal sealed class ReplicaRules(Observation observation, IReadOnlyList<Observ
     /// Sentinels publish through the master, so even the offsets of an idle set move. With a second answer of each
     /// server, it is unlikely that all pairs of answers leave a doubt.
     /// </summary>
-    private IEnumerable<Answer> AnswersOfSets() =>
+    private static IEnumerable<Answer> AnswersOfSets(Observation observation, IReadOnlyList<ObservedPod> pods) =>
         from set in observation.Topologies.OfType<ObservedTopology.SentinelSet>()
         from server in set.Views.Answering
         where !server.IsLoading && (server.IsMaster || server.IsLinkUp)
@@ -59,7 +59,7 @@ internal sealed class ReplicaRules(Observation observation, IReadOnlyList<Observ
     /// An atomic slot migration hides and drops whole slots on each server by itself, so keys can only be compared in a
     /// cluster that is seen to have none.
     /// </summary>
-    private HashSet<string> MembersOfClustersAtRest() =>
+    private static HashSet<string> MembersOfClustersAtRest(Observation observation) =>
     [
         .. observation.Topologies.OfType<ObservedTopology.RedisCluster>()
             .Where(cluster => cluster.Views.Live.All(view => view.SlotTasks.IsEmpty))

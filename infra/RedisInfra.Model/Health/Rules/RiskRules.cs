@@ -13,25 +13,29 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>What works now, but wouldn't survive the next restart, or the next weeks.</summary>
-internal sealed class RiskRules(Declaration declaration, Observation observation, PodRoster roster)
+internal static class RiskRules
 {
     /// <summary>A certificate is a risk in the last third of its lifetime, but for a CA that can be years.</summary>
     private static readonly TimeSpan s_maxCaNotice = TimeSpan.FromDays(180);
 
-    public IEnumerable<Finding> Check() =>
-    [
-        .. roster.Declared.SelectMany(DeletedVolumes),
-        .. declaration.Workloads.SelectMany(MisplacedFiles),
-        .. MountedSecrets(),
-        .. NodesUnderPressure(),
-        .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
-        .. observation.BackupKeys.Select(ChangedKey).OfType<Finding>(),
-        .. observation.Backups.Select(FailingBackups).OfType<Finding>(),
-        .. declaration.OfKind(Kinds.CronJob).Select(DroppedKeys).OfType<Finding>(),
-        .. DeclaredRisks(),
-    ];
+    public static IEnumerable<Finding> Find(HealthContext context)
+    {
+        var (declaration, observation) = context;
+        return
+        [
+            .. context.Roster.Declared.SelectMany(pod => DeletedVolumes(declaration, pod)),
+            .. declaration.Workloads.SelectMany(workload => MisplacedFiles(context, workload)),
+            .. MountedSecrets(context),
+            .. NodesUnderPressure(context),
+            .. observation.Certificates.Select(found => ExpiringCertificate(observation, found)).OfType<Finding>(),
+            .. observation.BackupKeys.Select(ChangedKey).OfType<Finding>(),
+            .. observation.Backups.Select(history => FailingBackups(context, history)).OfType<Finding>(),
+            .. declaration.OfKind(Kinds.CronJob).Select(cronJob => DroppedKeys(context, cronJob)).OfType<Finding>(),
+            .. DeclaredRisks(context),
+        ];
+    }
 
-    private IEnumerable<Finding> DeletedVolumes(ObservedPod pod)
+    private static IEnumerable<Finding> DeletedVolumes(Declaration declaration, ObservedPod pod)
     {
         // The PVC and the volume of an NFS export are declared objects, which have their own findings.
         var declaredPvcs = declaration.OfKind(Kinds.Pvc).Select(pvc => pvc.Name);
@@ -41,12 +45,13 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     }
 
     /// <summary>A pod keeps its mounts when the template changes, so its workload alone doesn't show this.</summary>
-    private IEnumerable<Finding> MisplacedFiles(DeclaredObject workload)
+    private static IEnumerable<Finding> MisplacedFiles(HealthContext context, DeclaredObject workload)
     {
-        if (observation.Find(workload.Kind, workload.Name) is not { Durability: Durability.Volume } found)
+        if (context.Observation.Find(workload.Kind, workload.Name) is not { Durability: Durability.Volume } found)
             yield break;
 
-        foreach (var pod in roster.PodsOf(workload).Where(pod => pod is { IsDataServer: true, WasReady: true }))
+        var servers = context.Roster.PodsOf(workload).Where(pod => pod is { IsDataServer: true, WasReady: true });
+        foreach (var pod in servers)
         {
             var next = found.DataLocation.Replace(ObservedObject.AnyPod, pod.Name, StringComparison.Ordinal);
             if (pod.IsEphemeral)
@@ -60,8 +65,9 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     }
 
     /// <summary>A running pod keeps its files, but the next pod can't start. This covers the user's Secrets.</summary>
-    private IEnumerable<Finding> MountedSecrets()
+    private static IEnumerable<Finding> MountedSecrets(HealthContext context)
     {
+        var (declaration, observation) = context;
         var declared = declaration.OfKind(Kinds.Secret).Select(secret => secret.Name);
         var mounted = declaration.Objects
             .SelectMany(user => observation.Find(user.Kind, user.Name)?.MountedSecrets ?? [])
@@ -82,18 +88,19 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         }
     }
 
-    private IEnumerable<Finding> NodesUnderPressure()
+    private static IEnumerable<Finding> NodesUnderPressure(HealthContext context)
     {
-        foreach (var node in observation.Nodes.Where(node => node is { IsReady: true, Pressures.IsEmpty: false }))
+        var nodes = context.Observation.Nodes.Where(node => node is { IsReady: true, Pressures.IsEmpty: false });
+        foreach (var node in nodes)
         {
             var message = HealthErrors.NodeUnderPressure.At(
                 $"node {node.Name}", $"The node reports {Amounts.List(node.Pressures)}.");
-            var pods = roster.Declared.Where(pod => pod.Node == node.Name).Select(pod => pod.Name);
+            var pods = context.Roster.Declared.Where(pod => pod.Node == node.Name).Select(pod => pod.Name);
             yield return new Finding(HealthLevel.AtRisk, message) { Subjects = [.. pods] };
         }
     }
 
-    private Finding? ExpiringCertificate(ObservedCertificate certificate)
+    private static Finding? ExpiringCertificate(Observation observation, ObservedCertificate certificate)
     {
         var left = certificate.NotAfter - observation.Time;
         var lifetime = certificate.NotAfter - certificate.NotBefore;
@@ -116,8 +123,10 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         return refusal is null ? null : new Finding(HealthLevel.AtRisk, refusal) { Action = UpAction.Fail };
     }
 
-    private Finding? FailingBackups(JobHistory history)
+    private static Finding? FailingBackups(HealthContext context, JobHistory history)
     {
+        var (declaration, observation) = context;
+
         // A suspended CronJob has its own finding, which names the cause.
         if (observation.Find(Kinds.CronJob, history.Name) is { IsSuspended: true })
             return null;
@@ -133,8 +142,9 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         return new Finding(failure.Severity == Severity.Error ? HealthLevel.AtRisk : HealthLevel.Ok, failure);
     }
 
-    private Finding? DroppedKeys(DeclaredObject cronJob)
+    private static Finding? DroppedKeys(HealthContext context, DeclaredObject cronJob)
     {
+        var (declaration, observation) = context;
         var checkName = BackupLayout.HoldCheckOf(cronJob.Name);
         if (declaration.OfKind(Kinds.CronJob).All(other => other.Name != checkName))
             return null;
@@ -144,8 +154,9 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     }
 
     /// <summary>The user has chosen these risks, so they are only notes.</summary>
-    private IEnumerable<Finding> DeclaredRisks()
+    private static IEnumerable<Finding> DeclaredRisks(HealthContext context)
     {
+        var (declaration, observation) = context;
         if (declaration.UnsupportedDirectives is { } directives)
         {
             yield return new(HealthLevel.Ok, HealthErrors.DeclaredRisk.At(
@@ -158,7 +169,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         foreach (var workload in declaration.Workloads)
         {
             var durability = observation.Find(workload.Kind, workload.Name)?.Durability;
-            var isZookeeper = roster.Declared
+            var isZookeeper = context.Roster.Declared
                 .Any(pod => pod.Workload == workload.Name && pod.Container == ServerContainers.Zookeeper);
             var isSingle = durability is not null && workload.Replicas == 1;
             if (durability == Durability.None)

@@ -6,18 +6,16 @@ using RedisInfra.Model.Health.Observed;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>A stopped deployment has no pods, and still has everything that it needs to start with its data.</summary>
-internal sealed class StoppedRules(Declaration declaration, Observation observation)
+internal static class StoppedRules
 {
-    public IEnumerable<Finding> Check()
+    public static IEnumerable<Finding> Find(HealthContext context)
     {
-        var roster = new PodRoster(declaration, observation.Pods);
+        var now = context.Observation.Time;
         return
         [
-            .. roster.All.Select(RemainingPod),
-            .. LostPvcs(roster),
-            .. observation.Certificates.Where(certificate => certificate.NotAfter < observation.Time).Select(Expired),
-            .. new ExclusivityRules(declaration, observation, roster).CheckServicesAndPvcs(),
-            .. new RiskRules(declaration, observation, roster).Check(),
+            .. context.Roster.All.Select(RemainingPod),
+            .. LostPvcs(context),
+            .. context.Observation.Certificates.Where(certificate => certificate.NotAfter < now).Select(Expired),
         ];
     }
 
@@ -25,13 +23,14 @@ internal sealed class StoppedRules(Declaration declaration, Observation observat
         Finding.About(pod.Name, HealthLevel.AtRisk, StopErrors.PodRemains) with { Action = UpAction.Revert };
 
     /// <summary>A remaining pod has its own finding, and the stop may not have annotated its PVC yet.</summary>
-    private IEnumerable<Finding> LostPvcs(PodRoster roster) => (declaration.StoppedPvcs ?? [])
-        .Except(roster.All.SelectMany(pod => pod.Pvcs))
-        .Where(name => observation.Knows(Kinds.Pvc, name) && IsLost(observation.Find(Kinds.Pvc, name)))
+    private static IEnumerable<Finding> LostPvcs(HealthContext context) => (context.Declaration.StoppedPvcs ?? [])
+        .Except(context.Roster.All.SelectMany(pod => pod.Pvcs))
+        .Where(name => context.Observation.Knows(Kinds.Pvc, name) && IsLost(context.Observation, name))
         .Select(name => Finding.About($"PVC {name}", HealthLevel.AtRisk, StopErrors.PvcLost));
 
-    private bool IsLost(ObservedObject? pvc)
+    private static bool IsLost(Observation observation, string name)
     {
+        var pvc = observation.Find(Kinds.Pvc, name);
         if (pvc is null || !StoppedPvc.IsIntact(pvc.Content))
             return true;
 

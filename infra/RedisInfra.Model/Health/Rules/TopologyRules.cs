@@ -16,9 +16,7 @@ namespace RedisInfra.Model.Health.Rules;
 /// The servers agree with each other, and serve all keys. While a pod doesn't work, its peers report many symptoms of
 /// that. These are left out, and only the consequence for clients is reported.
 /// </summary>
-/// <param name="faultyPods">The pods that already have a finding.</param>
-/// <param name="uncheckedPods">The faulty pods that only couldn't be checked, and may still serve.</param>
-internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySet<string> uncheckedPods)
+internal static class TopologyRules
 {
     private const int MaxExamples = 3;
 
@@ -33,21 +31,24 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         HealthCode.ReplicaWithoutMaster,
     ];
 
-    public IEnumerable<Finding> Check(ObservedTopology topology) => topology switch
+    public static IEnumerable<Finding> Find(HealthContext context) =>
+        context.Observation.Topologies.SelectMany(topology => Check(context, topology));
+
+    private static IEnumerable<Finding> Check(HealthContext context, ObservedTopology topology) => topology switch
     {
-        ObservedTopology.RedisCluster cluster => CheckCluster(cluster.Name, cluster.Views),
-        ObservedTopology.SentinelSet set => CheckSet(set),
-        ObservedTopology.Pool pool => CheckPool(pool),
-        ObservedTopology.Ensemble ensemble => CheckEnsemble(ensemble),
+        ObservedTopology.RedisCluster cluster => CheckCluster(context, cluster.Name, cluster.Views),
+        ObservedTopology.SentinelSet set => CheckSet(context, set),
+        ObservedTopology.Pool pool => CheckPool(context, pool),
+        ObservedTopology.Ensemble ensemble => CheckEnsemble(context, ensemble),
         _ => throw new ArgumentOutOfRangeException(nameof(topology)),
     };
 
-    private IEnumerable<Finding> CheckCluster(string name, ObservedCluster views)
+    private static IEnumerable<Finding> CheckCluster(HealthContext context, string name, ObservedCluster views)
     {
-        var unanswered = views.Unreachable.SelectMany(view => Unchecked(view.Member.Name, view.Detail));
+        var unanswered = views.Unreachable.SelectMany(view => Unchecked(context, view.Member.Name, view.Detail));
         var reports = ClusterHealth.Check(views).Where(report => report.Code != HealthCode.MemberUnreachable);
         var hasFaultyMember = views.Views.Any(
-            view => view is NodeView.Unreachable || faultyPods.Contains(view.Member.Name));
+            view => view is NodeView.Unreachable || context.IsFaulty(view.Member.Name));
         if (hasFaultyMember)
             reports = reports.Where(report => !s_symptomsOfAFaultyMember.Contains(report.Code));
 
@@ -116,17 +117,17 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         return new Finding(level, HealthErrors.TopologyDiffers.At(name, text));
     }
 
-    private IEnumerable<Finding> CheckSet(ObservedTopology.SentinelSet set)
+    private static IEnumerable<Finding> CheckSet(HealthContext context, ObservedTopology.SentinelSet set)
     {
         var views = set.Views;
         var problems = views.Servers.Select(server => (Pod: set.NameOf(server.Endpoint), server.Problem))
             .Concat(views.Sentinels.Select(sentinel => (Pod: set.NameOf(sentinel.Endpoint), sentinel.Problem)))
             .Where(answer => answer.Problem is not null && set.Declared.AllPods.Contains(answer.Pod))
             .ToList();
-        if (problems.Count == 0 && !set.Declared.AllPods.Any(faultyPods.Contains))
+        if (problems.Count == 0 && !set.Declared.AllPods.Any(context.IsFaulty))
             return SentinelHealth.Check(views).Select(report => new Finding(LevelOf(report, views), report));
 
-        return [.. problems.SelectMany(answer => Unchecked(answer.Pod, answer.Problem!)), .. SetOutage(set)];
+        return [.. problems.SelectMany(answer => Unchecked(context, answer.Pod, answer.Problem!)), .. SetOutage(set)];
     }
 
     private static HealthLevel LevelOf(Diagnostic report, ObservedSet views)
@@ -160,19 +161,20 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         }
     }
 
-    private IEnumerable<Finding> CheckPool(ObservedTopology.Pool pool)
+    private static IEnumerable<Finding> CheckPool(HealthContext context, ObservedTopology.Pool pool)
     {
         var name = pool.Declared.Name;
         foreach (var shard in pool.Shards.Where(shard => shard.Failure is not null))
         {
             // The pods of a shard with replicas have the shard's name with an ordinal.
-            var hasFaultyPod = faultyPods.Any(pod => pod.StartsWith($"{shard.Name}-", StringComparison.Ordinal));
-            foreach (var finding in hasFaultyPod ? [] : Unchecked(shard.Name, shard.Failure!))
+            var hasFaultyPod = context.FaultyPods
+                .Any(pod => pod.StartsWith($"{shard.Name}-", StringComparison.Ordinal));
+            foreach (var finding in hasFaultyPod ? [] : Unchecked(context, shard.Name, shard.Failure!))
                 yield return finding;
         }
 
         var stopped = pool.Shards.Where(shard => shard.Failure is not null)
-            .Where(shard => faultyPods.Contains(shard.Name) && !uncheckedPods.Contains(shard.Name));
+            .Where(shard => context.IsFaulty(shard.Name) && !context.IsUnchecked(shard.Name));
         if (stopped.Any())
         {
             var text = $"The keys of {Amounts.List(stopped.Select(shard => shard.Name))} have no other server.";
@@ -203,7 +205,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         return behind.Count == 0 ? null : $"These shards have an older ring than the others: {Amounts.List(behind)}.";
     }
 
-    private IEnumerable<Finding> CheckEnsemble(ObservedTopology.Ensemble ensemble)
+    private static IEnumerable<Finding> CheckEnsemble(HealthContext context, ObservedTopology.Ensemble ensemble)
     {
         var name = ensemble.Declared.Name;
         if (ensemble.Split is { } split)
@@ -212,7 +214,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         var answering = ensemble.Servers.Where(answer => answer.Text.Length > 0).ToList();
         foreach (var answer in ensemble.Servers.Except(answering))
         {
-            foreach (var finding in Unchecked(answer.Server.Pod, "it doesn't answer"))
+            foreach (var finding in Unchecked(context, answer.Server.Pod, "it doesn't answer"))
                 yield return finding;
         }
 
@@ -224,7 +226,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
             yield break;
         }
 
-        foreach (var pod in leaderless.Select(answer => answer.Server.Pod).Except(faultyPods))
+        foreach (var pod in leaderless.Select(answer => answer.Server.Pod).Except(context.FaultyPods))
             yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.TopologyDiffers, "It has no leader.");
         if (VotersProblem(ensemble, hasAnswers: answering.Count > 0) is { } problem)
             yield return problem;
@@ -245,9 +247,9 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
     }
 
     /// <summary>A finding for a server that doesn't answer, unless the cause is known.</summary>
-    private IEnumerable<Finding> Unchecked(string pod, string reason)
+    private static IEnumerable<Finding> Unchecked(HealthContext context, string pod, string reason)
     {
-        if (faultyPods.Contains(pod))
+        if (context.IsFaulty(pod))
             return [];
         var text = $"The server couldn't be checked: {reason.TrimEnd('.')}.";
         return [Finding.About(pod, HealthLevel.Unknown, HealthErrors.ServerUnchecked, text)];

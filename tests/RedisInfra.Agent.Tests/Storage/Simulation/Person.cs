@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Findings;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
@@ -129,8 +131,8 @@ internal sealed partial class Person(LifecycleWorld world)
         if (await _own.ObserveAsync(Size) is not { } topology)
             return null;
 
-        HashSet<string> noPods = [];
-        var findings = new TopologyRules(noPods, noPods).Check(topology);
+        var observation = new Observation(DateTimeOffset.UnixEpoch) { Topologies = [topology] };
+        var findings = TopologyRules.Find(new HealthContext(new Declaration([]), observation));
         return findings.FirstOrDefault(finding => finding.Level != HealthLevel.Ok)?.ToString();
     }
 }

@@ -23,11 +23,11 @@ public sealed class FailoverRulesTests
     [InlineData("down-after-milliseconds", "86400000", "cache-1")]
     [InlineData("down-after-milliseconds", "5000", "")]
     [InlineData("quorum", "3", "cache-1")]
-    public void Check_SettingOfASet_IsReportedIfItDiffers(string setting, string value, string pods) =>
+    public void Find_SettingOfASet_IsReportedIfItDiffers(string setting, string value, string pods) =>
         Assert.Equal(pods, ReportedPods(SetWith(setting, value)));
 
     [Fact]
-    public void Check_ReplicaDeclinesWhileItsPodStops_IsNotReported()
+    public void Find_ReplicaDeclinesWhileItsPodStops_IsNotReported()
     {
         _cache.ChangePod(0, pod => pod with { IsTerminating = true });
 
@@ -37,7 +37,7 @@ public sealed class FailoverRulesTests
     [Theory]
     [InlineData(15000, "")]
     [InlineData(86400000, "cache-0")]
-    public void Check_NodeTimeout_IsReportedIfItDiffers(int timeoutMs, string pods)
+    public void Find_NodeTimeout_IsReportedIfItDiffers(int timeoutMs, string pods)
     {
         var self = ClusterNodesText.ParseLine(
             $"{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-16383");
@@ -49,7 +49,7 @@ public sealed class FailoverRulesTests
     }
 
     private string ReportedPods(ObservedTopology topology) =>
-        string.Join(", ", new FailoverRules(_cache.Seen.Pods).Check(topology).SelectMany(finding => finding.Subjects));
+        string.Join(", ", FailoverRules.Find(_cache.ContextWith(topology)).SelectMany(finding => finding.Subjects));
 
     /// <summary>A replica and a Sentinel, which both report the setting.</summary>
     private static ObservedTopology.SentinelSet SetWith(string setting, string value)

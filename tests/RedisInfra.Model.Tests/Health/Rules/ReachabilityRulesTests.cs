@@ -19,7 +19,7 @@ public sealed class ReachabilityRulesTests
     public ReachabilityRulesTests() => _cache.ChangePod(0, pod => pod with { CreatedAt = DateTimeOffset.UnixEpoch });
 
     [Fact]
-    public void Check_MasterLeavesPingsUnanswered_IsFailing_AndNamesItsNodeAndItsReplica()
+    public void Find_MasterLeavesPingsUnanswered_IsFailing_AndNamesItsNodeAndItsReplica()
     {
         var finding = Assert.Single(Check(Cluster(unansweredMs: 20_000, keysOfReplica: 5)));
 
@@ -29,11 +29,11 @@ public sealed class ReachabilityRulesTests
     }
 
     [Fact]
-    public void Check_ReplicaIsEmpty_IsNotOffered() =>
+    public void Find_ReplicaIsEmpty_IsNotOffered() =>
         Assert.DoesNotContain("FAILOVER", $"{Assert.Single(Check(Cluster(unansweredMs: 20_000, keysOfReplica: 0)))}");
 
     [Fact]
-    public void Check_PingIsUnderWay_OrThePodIsNew_FindsNothing()
+    public void Find_PingIsUnderWay_OrThePodIsNew_FindsNothing()
     {
         Assert.Empty(Check(Cluster(unansweredMs: 1_000, keysOfReplica: 5)));
 
@@ -44,7 +44,7 @@ public sealed class ReachabilityRulesTests
     [Theory]
     [InlineData("s_down", "cache-0")]
     [InlineData("slave", "")]
-    public void Check_MemberOfASet_IsReportedIfMostSentinelsMissIt(string secondFlag, string pods)
+    public void Find_MemberOfASet_IsReportedIfMostSentinelsMissIt(string secondFlag, string pods)
     {
         var declared = new DeclaredSet(
             "cache", [new("cache-0", "a:1")], [new("cache-1", "b:1"), new("cache-2", "c:1")], 2);
@@ -87,7 +87,7 @@ public sealed class ReachabilityRulesTests
     }
 
     private IEnumerable<Finding> Check(ObservedTopology topology) =>
-        new ReachabilityRules(_cache.Seen, _cache.Seen.Pods).Check(topology);
+        ReachabilityRules.Find(_cache.ContextWith(topology));
 
     private static ObservedTopology.RedisCluster Cluster(long unansweredMs, long keysOfReplica)
     {

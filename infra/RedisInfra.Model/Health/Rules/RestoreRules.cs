@@ -1,0 +1,11 @@
+using RedisInfra.Contract.Backups;
+using RedisInfra.Model.Health.Findings;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>Every restore that has begun has finished.</summary>
+internal static class RestoreRules
+{
+    public static IEnumerable<Finding> Find(HealthContext context) => context.Observation.UnfinishedRestores
+        .Select(restore => new Finding(HealthLevel.Failing, RestoreSecret.Unfinished(restore.Name, restore.Summary)));
+}
