@@ -5,6 +5,7 @@ using RedisInfra.Contract.Backups;
 using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
+using RedisInfra.Model.Pods;
 
 namespace Tidy.Tests;
 
@@ -14,7 +15,7 @@ public partial class FrozenNameTests
     private static readonly Type[] s_constants =
     [
         typeof(PodLayout), typeof(BackupLayout), typeof(RestoreSecret), typeof(LogLine), typeof(EventNames),
-        typeof(WriteFence), typeof(AgentTimeouts),
+        typeof(WriteFence), typeof(AgentTimeouts), typeof(CommonLabels),
     ];
 
     /// <summary>Besides the one reader, these files read the Pulumi state or the formats of other programs.</summary>

@@ -30,7 +30,7 @@ internal static class Labels
 
     private const string Name = "app.kubernetes.io/name";
     private const string Component = "app.kubernetes.io/component";
-    private const string ManagedBy = "app.kubernetes.io/managed-by";
+    private const string ManagedBy = CommonLabels.ManagedBy;
     private static readonly string[] s_pvcLabelKeys = [Name, Instance, Pool, ManagedBy];
 
     /// <summary>The value of the component label of pods that run Redis.</summary>
@@ -53,7 +53,7 @@ internal static class Labels
 
     /// <summary>The labels of the pods with this selector, and of their workload.</summary>
     internal static Dictionary<string, string> ForPods(IEnumerable<KeyValuePair<string, string>> selector) =>
-        new(selector, StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+        new(selector, StringComparer.Ordinal) { [ManagedBy] = CommonLabels.Manager };
 
     /// <summary>
     /// The labels of another object of these pods. Only the objects of servers have their role as their component.
@@ -110,7 +110,7 @@ internal static class Labels
 
     /// <summary>The selector of all pods that RedisInfra has deployed.</summary>
     internal static Dictionary<string, string> OwnSelector() =>
-        new(StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
+        new(StringComparer.Ordinal) { [ManagedBy] = CommonLabels.Manager };
 
     /// <summary>The selector of the HAProxy pods of <paramref name="instance"/>. It must never change.</summary>
     internal static Dictionary<string, string> HaProxySelector(string instance) =>

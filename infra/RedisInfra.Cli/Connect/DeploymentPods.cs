@@ -5,6 +5,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
@@ -92,8 +93,7 @@ internal sealed class DeploymentPods(
     private static async Task<(List<V1Pod> Pods, int Port)> ListAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
     {
-        var selector = "app.kubernetes.io/managed-by=redisinfra";
-        var pods = await client.ListAsync<V1Pod>(@namespace, selector, cancellationToken);
+        var pods = await client.ListAsync<V1Pod>(@namespace, CommonLabels.OwnSelector, cancellationToken);
         return target.Among(@namespace, pods);
     }
 

@@ -3,6 +3,7 @@ using RedisInfra.Contract.Documents;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
@@ -23,7 +24,7 @@ internal static class RecordedDeployments
         {
             // Somebody may select another context while the command runs, and that cluster may have the same names.
             location = location with { Identity = (await client.IdentityAsync(cancellationToken)).Uid };
-            configMaps = await client.ListAsync("v1", "ConfigMap", DeploymentLabels.AnyDeployment, cancellationToken);
+            configMaps = await client.ListAsync("v1", "ConfigMap", CommonLabels.OwnSelector, cancellationToken);
         }
         catch (KubeException failure)
         {

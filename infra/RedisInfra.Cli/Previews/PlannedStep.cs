@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Previews;
@@ -91,7 +92,7 @@ internal sealed record PlannedStep(JsonNode Json)
     public Durability? OldDurability => DurabilityIn(OldInputs);
 
     private bool HasOwnLabel =>
-        Text(NewInputs ?? OldInputs, "metadata", "labels", "app.kubernetes.io/managed-by") == "redisinfra";
+        Text(NewInputs ?? OldInputs, "metadata", "labels", CommonLabels.ManagedBy) == CommonLabels.Manager;
 
     private bool IsGeneratedPassword => Kind == "RandomPassword" && Name.EndsWith("-random", StringComparison.Ordinal);
 

@@ -112,7 +112,7 @@ internal sealed class ReportReader(IReadOnlyList<string> neighbors, KubeClient c
     private async Task<List<JsonObject>> ObjectsOfAsync(
         DeployedComponent deployment, string kind, CancellationToken cancellationToken)
     {
-        var all = await ListAsync(kind, DeploymentLabels.AnyDeployment, cancellationToken);
+        var all = await ListAsync(kind, CommonLabels.OwnSelector, cancellationToken);
         return [.. all.Where(found => OwnerOf(found) == deployment.Name)];
     }
 

@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Model.Takeover.Services;
@@ -35,7 +36,7 @@ public static class ClientPods
     {
         var info = SourceNamespace.ReadPod(pod);
         // The exporters and Jobs of a deployment name its servers, but aren't applications.
-        var isOurs = pod.GetLabel("app.kubernetes.io/managed-by") == "redisinfra";
+        var isOurs = pod.GetLabel(CommonLabels.ManagedBy) == CommonLabels.Manager;
         var settings = isOurs ? [] : pod.Containers().SelectMany(SettingsOf);
         return new(pod.Namespace(), info.Name, info.Labels)
         {

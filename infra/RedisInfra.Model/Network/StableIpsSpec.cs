@@ -19,6 +19,6 @@ public sealed record StableIpsSpec(
     public static Dictionary<string, string> SelectorOf(string pod) => new()
     {
         [StatefulSetPods.NameLabel] = pod,
-        ["app.kubernetes.io/managed-by"] = "redisinfra",
+        [CommonLabels.ManagedBy] = CommonLabels.Manager,
     };
 }

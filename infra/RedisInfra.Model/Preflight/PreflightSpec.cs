@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Preflight;
 
@@ -20,7 +21,7 @@ public record PreflightSpec
     /// The same selector, restricted to pods that RedisInfra manages. The pods of a Helm release with the same name
     /// have the same instance label.
     /// </summary>
-    public string? OwnPods => Pods is null ? null : $"{Pods},app.kubernetes.io/managed-by=redisinfra";
+    public string? OwnPods => Pods is null ? null : $"{Pods},{CommonLabels.OwnSelector}";
 
     /// <summary>The labels that select each kind of pod. No foreign object may have or select these labels.</summary>
     public ImmutableArray<Dictionary<string, string>> Selectors { get; init; } = [];

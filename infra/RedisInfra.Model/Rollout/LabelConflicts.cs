@@ -14,9 +14,6 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="AddedLabels">The labels that the user adds to all these pods.</param>
 public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet AddedLabels)
 {
-    private const string ManagedBy = "app.kubernetes.io/managed-by";
-    private const string Manager = "redisinfra";
-
     /// <summary>The reasons to refuse the deployment; none if no object conflicts with it.</summary>
     /// <param name="subject">The deployment in messages.</param>
     /// <param name="objects">The pods, workloads, Services and policies of its namespace, including its own.</param>
@@ -44,7 +41,7 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
                 subject, $"The selector of {Names(others)} would match the deployment's pods.",
                 cause: "Clients of the other installation could reach empty servers.",
                 remedy: "Nothing was changed. Give the deployment another name, or other pod.labels. If a Service is "
-                    + $"meant to lead to this deployment, add {ManagedBy}={Manager} to its selector.");
+                    + $"meant to lead to this deployment, add {CommonLabels.OwnSelector} to its selector.");
         }
 
         if (selecting.Where(item => item.IsPolicy && IsMeantForOthers(item, foreign)).ToList() is [_, ..] policies)
@@ -80,19 +77,21 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
 
     private bool WouldSelectOurPods(LabelledObject item)
     {
-        var isIntended = item.Kind == "Service" && item.Selector.Any(requirement => requirement.Key == ManagedBy);
+        var isIntended = item.Kind == "Service"
+            && item.Selector.Any(requirement => requirement.Key == CommonLabels.ManagedBy);
         return !isIntended && Selectors.Any(selector => item.Selects(LabelsOfOurPod(selector)));
     }
 
     private Dictionary<string, string> LabelsOfOurPod(LabelSet selector)
     {
-        var labels = new Dictionary<string, string>(AddedLabels) { [ManagedBy] = Manager };
+        var labels = new Dictionary<string, string>(AddedLabels) { [CommonLabels.ManagedBy] = CommonLabels.Manager };
         foreach (var (key, value) in selector)
             labels[key] = value;
         return labels;
     }
 
-    private static bool IsOurs(LabelledObject item) => item.Labels.GetValueOrDefault(ManagedBy) == Manager;
+    private static bool IsOurs(LabelledObject item) =>
+        item.Labels.GetValueOrDefault(CommonLabels.ManagedBy) == CommonLabels.Manager;
 
     private static bool HasAll(LabelSet labels, LabelSet wanted) =>
         wanted.All(label => labels.GetValueOrDefault(label.Key) == label.Value);

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -14,7 +15,7 @@ internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSetti
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>The label selector of the pods; by default it matches the pods of all deployments.</summary>
-    public string Selector { get; init; } = "app.kubernetes.io/managed-by=redisinfra";
+    public string Selector { get; init; } = CommonLabels.OwnSelector;
 
     public static NodeCheck For<TSpec>(ProviderEnvironment environment, TopologyInputs<TSpec> inputs)
         where TSpec : ITopologySpec<TSpec> => new(environment, inputs.Kubernetes, inputs.Where);

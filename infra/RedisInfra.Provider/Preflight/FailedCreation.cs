@@ -1,6 +1,7 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
 
@@ -26,7 +27,7 @@ internal static class FailedCreation
                 if (recorded.Service is null)
                     return false;
                 var service = await client.GetAsync<V1Service>(settings.Namespace, recorded.Service, deadline);
-                if (service?.GetLabel("app.kubernetes.io/managed-by") == "redisinfra")
+                if (service?.GetLabel(CommonLabels.ManagedBy) == CommonLabels.Manager)
                     return false;
                 if (recorded.OwnPods is null)
                     return true;

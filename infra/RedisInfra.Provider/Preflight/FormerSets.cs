@@ -2,6 +2,7 @@ using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -38,7 +39,7 @@ internal static class FormerSets
             {
                 var client = await environment.OpenKubernetes(settings, deadline);
                 var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(
-                    "app.kubernetes.io/managed-by=redisinfra", deadline);
+                    CommonLabels.OwnSelector, deadline);
                 var kept = pvcs.Where(pvc => !pvc.IsTerminating()).Select(pvc => pvc.Name())
                     .Where(name => prefixes.Contains(name[..Math.Max(0, name.LastIndexOf('-'))])).ToList();
                 if (kept.Count == 0)

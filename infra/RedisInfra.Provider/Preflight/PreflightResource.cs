@@ -5,6 +5,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Placement;
@@ -154,7 +155,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             ["metadata"] = new JsonObject
             {
                 ["name"] = settings.Namespace,
-                ["labels"] = new JsonObject { ["app.kubernetes.io/managed-by"] = "redisinfra" },
+                ["labels"] = new JsonObject { [CommonLabels.ManagedBy] = CommonLabels.Manager },
             },
         };
         var client = await environment.OpenKubernetes(settings, cancellationToken);

@@ -12,9 +12,6 @@ internal static class DeploymentLabels
 {
     public const string Name = "redisinfra.io/deployment";
 
-    /// <summary>Selects the objects of all deployments.</summary>
-    public const string AnyDeployment = "app.kubernetes.io/managed-by=redisinfra";
-
     private const string Namespace = "redisinfra.io/deployment-namespace";
 
     public static string Selector(KubernetesSettings settings) =>
@@ -24,7 +21,7 @@ internal static class DeploymentLabels
     public static JsonObject Common(KubernetesSettings settings) => new()
     {
         [CommonLabels.Instance] = settings.Deployment,
-        ["app.kubernetes.io/managed-by"] = "redisinfra",
+        [CommonLabels.ManagedBy] = CommonLabels.Manager,
     };
 
     /// <summary>Selects the objects that have the <see cref="Common"/> labels.</summary>

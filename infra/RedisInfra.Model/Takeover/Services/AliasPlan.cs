@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover.Services;
@@ -207,7 +208,7 @@ public sealed class AliasPlan
         var selector = _ports.Select(port => port.Route.Selector.AsEnumerable())
             .Aggregate((common, labels) => common.Intersect(labels)).ToDictionary();
         if (IsMixed)
-            selector["app.kubernetes.io/managed-by"] = "redisinfra";
+            selector[CommonLabels.ManagedBy] = CommonLabels.Manager;
         return selector;
     }
 

@@ -133,7 +133,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
             return $"the pod {namesake.Name} has the label app.kubernetes.io/instance={name}, as the new pods would";
 
         var isTaken = Service(name) is { } service
-            && service.Labels.GetValueOrDefault("app.kubernetes.io/managed-by") != "redisinfra";
+            && service.Labels.GetValueOrDefault(CommonLabels.ManagedBy) != CommonLabels.Manager;
         return isTaken ? "a Service has that name already" : null;
     }
 

@@ -57,7 +57,7 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     /// <summary>Whether its name, its labels or the names of its containers say that it is a proxy.</summary>
     public bool IsProxy => SoundsLikeProxy(Name) || HasProxyLabel || HasOnlyProxyContainers;
 
-    internal bool IsManagedByUs => AppLabel("managed-by") == "redisinfra";
+    internal bool IsManagedByUs => Labels.GetValueOrDefault(CommonLabels.ManagedBy) == CommonLabels.Manager;
 
     private bool HasProxyLabel =>
         SoundsLikeProxy(AppLabel("name"))

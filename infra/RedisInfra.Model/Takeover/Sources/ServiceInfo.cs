@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover.Sources;
 
@@ -36,6 +37,6 @@ public sealed record ServiceInfo(
     public IReadOnlyList<JsonObject> PortManifests { get; init; } = [];
 
     /// <summary>Whether RedisInfra manages it, and it leads to the proxies of twemproxy.</summary>
-    internal bool IsOfOurTwemproxy => Labels.GetValueOrDefault("app.kubernetes.io/managed-by") == "redisinfra"
+    internal bool IsOfOurTwemproxy => Labels.GetValueOrDefault(CommonLabels.ManagedBy) == CommonLabels.Manager
         && Selector.GetValueOrDefault("app.kubernetes.io/name") == "twemproxy";
 }
