@@ -9,25 +9,25 @@ namespace RedisInfra.Cli.Tests.Previews;
 public sealed class PreviewEffectsTests
 {
     private const string Orders = "redisinfra:index:RedisCluster", StatefulSet = "kubernetes:apps/v1:StatefulSet";
-    private readonly JsonArray _steps = [];
-    private readonly JsonArray _messages = [];
+    private readonly PreviewBuilder _preview = new(Orders, "orders");
 
     [Fact]
     public void In_NewOrUnchanged_Nothing()
     {
-        Add("create", StatefulSet, "orders-0", null, Set(2, "a"));
-        Add("same", StatefulSet, "orders-1", Set(2, "a"), Set(2, "a"));
-        Say(Add("create", "redisinfra:index:Topology", "orders-topology", null, "{}"), "forms a cluster");
+        _preview.AddChild("create", StatefulSet, "orders-0", Set(2, "a"));
+        _preview.AddChild("same", StatefulSet, "orders-1", Set(2, "a"));
+        var topology = _preview.AddChild("create", "redisinfra:index:Topology", "orders-topology");
+        _preview.Say(topology, EffectKind.Data, "forms a cluster");
 
-        Assert.Empty(PreviewEffects.In(Preview));
+        Assert.Empty(PreviewEffects.In(_preview.Build()));
         Assert.Equal("Effects: no data moves, and no pod restarts.\n", new PreviewReport().ToText());
     }
 
     [Fact]
     public void In_RestoreIntoANewDeployment_IsShown()
     {
-        Say(Add("create", "redisinfra:index:DataImportCheck", "orders-restore-check", null, "{}"),
-            "restores a backup");
+        var check = _preview.AddChild("create", "redisinfra:index:DataImportCheck", "orders-restore-check");
+        _preview.Say(check, EffectKind.Data, "restores a backup");
 
         Assert.EndsWith("restores a backup", Assert.Single(Lines()));
     }
@@ -35,9 +35,10 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_OtherImageAndMoreShards_SaysWhichPodsRestartAndWhatMoves()
     {
-        Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
-        Add("update", StatefulSet, "orders-1", Set(2, "a"), Set(2, "b"));
-        Say(Add("update", "redisinfra:index:Topology", "orders-topology", "{}", "{}"), "4,096 slots move\nso:");
+        _preview.AddChild("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
+        _preview.AddChild("update", StatefulSet, "orders-1", Set(2, "a"), Set(2, "b"));
+        var topology = _preview.AddChild("update", "redisinfra:index:Topology", "orders-topology");
+        _preview.Say(topology, EffectKind.Data, "4,096 slots move\nso:");
 
         Assert.Equal(
             ["data: orders: 4,096 slots move", "restart: orders: 4 pods restart, because of image"], Lines());
@@ -50,7 +51,7 @@ public sealed class PreviewEffectsTests
     [InlineData("exporter", null)]
     public void In_PodsWithoutData_AreNamed_AndAnExporterIsNoEffect(string role, string? expected)
     {
-        Add("update", "kubernetes:apps/v1:Deployment", "orders-0", Running("a"), Running("b"));
+        _preview.AddChild("update", "kubernetes:apps/v1:Deployment", "orders-0", Running("a"), Running("b"));
 
         Assert.Equal(expected, Lines().SingleOrDefault());
 
@@ -67,7 +68,8 @@ public sealed class PreviewEffectsTests
         foreach (var (name, why) in new[] { ("ips", "see RI4005"), ("drain", "see RI4005"), ("access", "it is busy") })
         {
             var text = $"RI4690 orders-{name}: RedisInfra couldn't check the {name}: {why}.";
-            Say(Add("update", "redisinfra:index:Drain", $"orders-{name}", "{}", "{}"), text, EffectKind.Unknown);
+            var drain = _preview.AddChild("update", "redisinfra:index:Drain", $"orders-{name}");
+            _preview.Say(drain, EffectKind.Unknown, text);
         }
 
         Assert.Equal(
@@ -81,7 +83,7 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_OtherCpuOfTheAgent_SaysWhoseItIs()
     {
-        Add("update", StatefulSet, "orders-0", Requesting("20m"), Requesting("10m"));
+        _preview.AddChild("update", StatefulSet, "orders-0", Requesting("20m"), Requesting("10m"));
 
         Assert.Equal(["restart: orders: 2 pods restart, because of the agent's cpu"], Lines());
 
@@ -96,7 +98,7 @@ public sealed class PreviewEffectsTests
     [InlineData("config", "configuration")]
     public void In_OtherSecretWithFiles_NamesTheReason(string volume, string reason)
     {
-        Add("update", StatefulSet, "orders-0", Mounting("a"), Mounting("b"));
+        _preview.AddChild("update", StatefulSet, "orders-0", Mounting("a"), Mounting("b"));
 
         Assert.Equal([$"restart: orders: 2 pods restart, because of {reason}"], Lines());
 
@@ -110,10 +112,11 @@ public sealed class PreviewEffectsTests
     public void In_OrderOfRestarts_IsPartOfTheEffect()
     {
         const string Order = "restart order: orders-0-1, orders-0-0 (master)";
-        Say(Add("update", "redisinfra:index:Rollout", "orders-rollout", "{}", "{}"), Order, EffectKind.Restart);
+        var rollout = _preview.AddChild("update", "redisinfra:index:Rollout", "orders-rollout");
+        _preview.Say(rollout, EffectKind.Restart, Order);
         Assert.Equal([$"restart: orders: {Order}"], Lines());
 
-        Add("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
+        _preview.AddChild("update", StatefulSet, "orders-0", Set(2, "a"), Set(2, "b"));
         Assert.Equal(
             ["restart: orders: 2 pods restart, because of image; restart order: orders-0-1, orders-0-0 (master)"],
             Lines());
@@ -124,10 +127,10 @@ public sealed class PreviewEffectsTests
     public void In_Replaced_SaysWhyOnce()
     {
         foreach (var op in new[] { "create-replacement", "replace", "delete-replaced" })
-            Add(op, "kubernetes:core/v1:Service", "orders", "{}", "{}", "spec.clusterIP");
-        Add("replace", "kubernetes:core/v1:ConfigMap", "orders-settings", "{}", "{}", "data");
-        Add("replace", "kubernetes:core/v1:Secret", "orders-users", "{}", "{}", "stringData.app");
-        Add("replace", StatefulSet, "orders-0", "{}", "{}", "spec.volumeClaimTemplates[0].spec");
+            AddReplacement(op, "kubernetes:core/v1:Service", "orders", "spec.clusterIP");
+        AddReplacement("replace", "kubernetes:core/v1:ConfigMap", "orders-settings", "data");
+        AddReplacement("replace", "kubernetes:core/v1:Secret", "orders-users", "stringData.app");
+        AddReplacement("replace", StatefulSet, "orders-0", "spec.volumeClaimTemplates[0].spec");
 
         Assert.Equal(
             ["replace: orders: Service orders is deleted and created again, because of spec.clusterIP"], Lines());
@@ -140,9 +143,9 @@ public sealed class PreviewEffectsTests
         "data-loss: orders: it is removed with all its keys, because they are only in its pods")]
     public void In_Removed_SaysWhatBecomesOfItsData(string durability, string policy, string expected)
     {
-        Add("delete", StatefulSet, "orders-0", Set(2, "a", durability), null);
-        Add("delete", "redisinfra:index:Drain", "orders-drain",
-            $$"""{ "kind": "cluster", "kubernetes": { "claimPolicy": "{{policy}}" } }""", null);
+        _preview.AddChild("delete", StatefulSet, "orders-0", Set(2, "a", durability));
+        _preview.AddChild("delete", "redisinfra:index:Drain", "orders-drain",
+            $$"""{ "kind": "cluster", "kubernetes": { "claimPolicy": "{{policy}}" } }""");
 
         Assert.Equal([expected], Lines());
     }
@@ -150,10 +153,10 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_ShardIsDeletedWithTheHealthCheck_IsALossAlthoughTheDrainStays()
     {
-        Add("delete", StatefulSet, "orders-0", Set(2, "a", "replicas"), null);
+        _preview.AddChild("delete", StatefulSet, "orders-0", Set(2, "a", "replicas"));
         Assert.Empty(Lines());
 
-        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check", "{}", null);
+        _preview.AddChild("delete", "redisinfra:index:HealthCheck", "orders-last-check");
 
         Assert.StartsWith("data-loss: orders: ", Assert.Single(Lines()));
     }
@@ -162,11 +165,11 @@ public sealed class PreviewEffectsTests
     public void In_DeletedWithItsNamespace_SaysThatNoBackupIsTaken()
     {
         AddRemovalWithBackups("");
-        var owner = Add("delete", "kubernetes:core/v1:Namespace", "prod", "{}", null);
+        var owner = _preview.AddChild("delete", "kubernetes:core/v1:Namespace", "prod");
         const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
-        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
-            $$"""{ "finalBackups": [{{backup}}] }""", null);
-        _steps[^1]!["oldState"]!["deletedWith"] = owner;
+        _preview.AddChild("delete", "redisinfra:index:HealthCheck", "orders-last-check",
+            $$"""{ "finalBackups": [{{backup}}] }""");
+        _preview.LastStep["oldState"]!["deletedWith"] = owner;
 
         Assert.Contains(Lines(), line => line.StartsWith(
             "data-loss: orders: no backup of orders is taken, because it has the option DeletedWith"));
@@ -181,11 +184,10 @@ public sealed class PreviewEffectsTests
     public void Replacement_OfAStatefulSetWithData_IsRefusedUnlessItsPvcsOnlyGrow(
         bool deletesLast, string size, string team, string reason, bool isRefused)
     {
-        Add("replace", StatefulSet, "orders-0", WithPvc("1Gi", "shop"), WithPvc(size, team), reason);
-        _steps[0]!["oldState"]!["delete"] = deletesLast;
-        var preview = PreviewDocument.Read(new JsonObject { ["steps"] = _steps.DeepClone() });
+        AddReplacement("replace", StatefulSet, "orders-0", reason, WithPvc("1Gi", "shop"), WithPvc(size, team));
+        _preview.LastStep["oldState"]!["delete"] = deletesLast;
 
-        Assert.Equal(isRefused, Removals.UnpreparedReplacementsIn(preview).Any());
+        Assert.Equal(isRefused, Removals.UnpreparedReplacementsIn(_preview.Build()).Any());
 
         static string WithPvc(string size, string team) => $$"""
             { "metadata": { "annotations": { "redisinfra.io/durability": "volume" } },
@@ -199,8 +201,8 @@ public sealed class PreviewEffectsTests
     {
         AddRemovalWithBackups(""" "needs": [{ "kind": "PersistentVolumeClaim", "name": "a" }] """);
         const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
-        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
-            $$"""{ "finalBackups": [{{backup}}], "kubernetes": { "namespace": "prod" } }""", null);
+        _preview.AddChild("delete", "redisinfra:index:HealthCheck", "orders-last-check",
+            $$"""{ "finalBackups": [{{backup}}], "kubernetes": { "namespace": "prod" } }""");
 
         Assert.Equal(
             [
@@ -209,7 +211,8 @@ public sealed class PreviewEffectsTests
             ],
             Lines());
 
-        Add("delete", "kubernetes:core/v1:PersistentVolumeClaim", "a", """{ "metadata": { "name": "a" } }""", null);
+        _preview.AddChild("delete", "kubernetes:core/v1:PersistentVolumeClaim", "a",
+            """{ "metadata": { "name": "a" } }""");
         Assert.Contains("data-loss: orders: PVC a, which has its backups, is deleted, too", Lines());
     }
 
@@ -221,10 +224,11 @@ public sealed class PreviewEffectsTests
     public void In_RemovedWithoutABackup_SaysWhyAndHowToGetOne(string created, string beforeChanges, string expected)
     {
         AddRemovalWithBackups($""" "name": "orders-backup", "beforeChanges": {beforeChanges} """);
+        const string CronJob = """{ "metadata": { "name": "orders-backup" } }""";
         if (created.Contains("CronJob"))
-            Add("delete", "kubernetes:batch/v1:CronJob", "a", """{ "metadata": { "name": "orders-backup" } }""", null);
+            _preview.AddChild("delete", "kubernetes:batch/v1:CronJob", "a", CronJob);
         if (created.Contains("HealthCheck"))
-            Add("delete", "redisinfra:index:HealthCheck", "orders-last-check", "{}", null);
+            _preview.AddChild("delete", "redisinfra:index:HealthCheck", "orders-last-check");
 
         Assert.Matches($"^data-loss: orders: no backup is taken first, because {expected}", Lines().Last());
     }
@@ -234,9 +238,9 @@ public sealed class PreviewEffectsTests
     [InlineData("AWS_ACCESS_KEY_ID", false)]
     public void In_SecretOfTheBackupsIsDeleted_IsDataLossIfItHasTheKey(string entry, bool isLoss)
     {
-        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
-            $$"""{ "spec": { "needs": [{ "kind": "Secret", "name": "a", "key": "{{entry}}" }] } }""", null);
-        Add("delete", "kubernetes:core/v1:Secret", "a", """{ "metadata": { "name": "a" } }""", null);
+        _preview.AddChild("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
+            $$"""{ "spec": { "needs": [{ "kind": "Secret", "name": "a", "key": "{{entry}}" }] } }""");
+        _preview.AddChild("delete", "kubernetes:core/v1:Secret", "a", """{ "metadata": { "name": "a" } }""");
 
         const string Loss = "data-loss: orders: Secret a, which has its backups' key, is deleted, too";
         Assert.Equal(isLoss, Lines().Contains(Loss));
@@ -245,7 +249,7 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_ShardRemovedAfterItsDrain_IsNoLoss()
     {
-        Add("delete", StatefulSet, "orders-3", Set(2, "a", "replicas"), null);
+        _preview.AddChild("delete", StatefulSet, "orders-3", Set(2, "a", "replicas"));
 
         Assert.Empty(Lines());
     }
@@ -255,10 +259,10 @@ public sealed class PreviewEffectsTests
     [InlineData("same")]
     public void In_EffectsOfADataCheck_AreShown(string op)
     {
-        var check = Add(op, "redisinfra:index:DataCheck", "orders-data-check", "{}", "{}");
-        Say(check, "b", EffectKind.Unknown);
-        Say(check, "a", EffectKind.DataLoss);
-        _messages.Add(new JsonObject { ["urn"] = check, ["message"] = "data-loss: only a message" });
+        var check = _preview.AddChild(op, "redisinfra:index:DataCheck", "orders-data-check");
+        _preview.Say(check, EffectKind.Unknown, "b");
+        _preview.Say(check, EffectKind.DataLoss, "a");
+        _preview.Say(check, "data-loss: only a message");
 
         Assert.Equal(["data-loss: orders: a", "unknown: orders: b"], Lines());
     }
@@ -266,8 +270,9 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_OtherSecretValue_IsARestart()
     {
-        Add("update", StatefulSet, "orders-0", Set(1, "[secret]", "none"), Set(1, "[secret]", "none"));
-        _steps[0]!["detailedDiff"] = new JsonObject { ["spec.template.spec.containers[0].image"] = new JsonObject() };
+        _preview.AddChild("update", StatefulSet, "orders-0", Set(1, "[secret]", "none"));
+        _preview.LastStep["detailedDiff"] =
+            new JsonObject { ["spec.template.spec.containers[0].image"] = new JsonObject() };
 
         Assert.Equal(["restart: orders: 1 pod restarts, because of a hidden value"], Lines());
     }
@@ -279,7 +284,7 @@ public sealed class PreviewEffectsTests
     [InlineData("kubernetes:core/v1:PersistentVolumeClaim", "", true)]
     public void In_ReplacedWithItsData_IsDataLoss(string type, string durability, bool isLoss)
     {
-        Add("replace", type, "orders-0", Set(2, "a", durability), Set(2, "a", durability));
+        _preview.AddChild("replace", type, "orders-0", Set(2, "a", durability));
 
         Assert.Equal(isLoss, Lines().Any(line => line.StartsWith("data-loss: orders: ")));
     }
@@ -287,8 +292,9 @@ public sealed class PreviewEffectsTests
     [Fact]
     public void In_RefreshBeforeAnUpdate_TheUpdateCounts()
     {
-        Add("refresh", "redisinfra:index:Topology", "orders-topology", "{}", "{}");
-        Say(Add("update", "redisinfra:index:Topology", "orders-topology", "{}", "{}"), "4,096 slots move");
+        _preview.AddChild("refresh", "redisinfra:index:Topology", "orders-topology");
+        var topology = _preview.AddChild("update", "redisinfra:index:Topology", "orders-topology");
+        _preview.Say(topology, EffectKind.Data, "4,096 slots move");
 
         Assert.Equal(["data: orders: 4,096 slots move"], Lines());
     }
@@ -312,19 +318,16 @@ public sealed class PreviewEffectsTests
     [InlineData("same", 6, 6, "Cost and capacity stay the same: 6 pods.")]
     public void Costs_StepOfTheHealthCheck_CompareItsFootprints(string op, int? before, int? after, string line)
     {
-        Add(op, "redisinfra:index:HealthCheck", "orders-last-check", Inputs(before), Inputs(after));
+        _preview.AddChild(op, "redisinfra:index:HealthCheck", "orders-last-check", Inputs(before), Inputs(after));
 
-        Assert.EndsWith($"{line}\n", PreviewCosts.In(Preview).ToText());
+        Assert.EndsWith($"{line}\n", PreviewCosts.In(_preview.Build()).ToText());
 
-        static string? Inputs(int? pods) => pods is null
-            ? null
+        static string Inputs(int? pods) => pods is null
+            ? "{}"
             : $$"""{ "footprint": {{SpecJson.Write(new Footprint(Totals.Zero with { Pods = pods.Value }))}} }""";
     }
 
-    private PreviewDocument Preview => PreviewDocument.Read(
-        new JsonObject { ["steps"] = _steps.DeepClone(), ["diagnostics"] = _messages.DeepClone() });
-
-    private string[] Lines() => [.. PreviewEffects.In(Preview).Select(effect => $"{effect}")];
+    private string[] Lines() => [.. PreviewEffects.In(_preview.Build()).Select(effect => $"{effect}")];
 
     private static string Set(int replicas, string image, string durability = "volume") =>
         $$"""
@@ -333,39 +336,20 @@ public sealed class PreviewEffectsTests
           "template": { "spec": { "containers": [{ "image": "{{image}}" }] } } } }
         """;
 
-    private static string Urn(string type, string name) => $"urn:pulumi:dev::shop::{type}::{name}";
-
     private void AddRemovalWithBackups(string spec)
     {
         const string kubernetes = """ "kubernetes": { "namespace": "prod", "claimPolicy": "delete" } """;
-        Add("delete", "redisinfra:index:Preflight", "orders-preflight", "{}", null);
-        Add("delete", "redisinfra:index:Drain", "orders-drain", $$"""{ "kind": "cluster", {{kubernetes}} }""", null);
-        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
-            $$"""{ "spec": { {{spec}} }, {{kubernetes}} }""", null);
+        _preview.AddChild("delete", "redisinfra:index:Preflight", "orders-preflight");
+        _preview.AddChild("delete", "redisinfra:index:Drain", "orders-drain",
+            $$"""{ "kind": "cluster", {{kubernetes}} }""");
+        _preview.AddChild("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
+            $$"""{ "spec": { {{spec}} }, {{kubernetes}} }""");
     }
 
-    private string Add(string op, string type, string name, string? old, string? now, string reason = "")
+    private void AddReplacement(
+        string op, string type, string name, string reason, string inputs = "{}", string? changed = null)
     {
-        var urn = Urn($"{Orders}${type}", name);
-        var step = new JsonObject { ["op"] = op, ["urn"] = urn };
-        foreach (var (state, inputs) in new[] { ("oldState", old), ("newState", now) })
-        {
-            if (inputs is null)
-                continue;
-            step[state] = new JsonObject
-            {
-                ["custom"] = true,
-                ["parent"] = Urn(Orders, "orders"),
-                ["inputs"] = JsonNode.Parse(inputs),
-            };
-        }
-
-        if (reason.Length > 0)
-            step["replaceReasons"] = new JsonArray(reason);
-        _steps.Add(step);
-        return urn;
+        _preview.AddChild(op, type, name, inputs, changed);
+        _preview.LastStep["replaceReasons"] = new JsonArray(reason);
     }
-
-    private void Say(string urn, string text, EffectKind kind = EffectKind.Data) =>
-        _messages.Add(new JsonObject { ["urn"] = urn, ["message"] = $"{new Effect(kind, text)}" });
 }

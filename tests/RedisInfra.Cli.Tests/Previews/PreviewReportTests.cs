@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Cli.Previews;
 using RedisInfra.Model.Rollout;
 
@@ -10,35 +9,23 @@ public sealed class PreviewReportTests
     private const string Topology = "redisinfra:index:Topology";
     private const string Service = "kubernetes:core/v1:Service";
     private const string Bucket = "aws:s3/bucket:Bucket";
+    private const string Labelled =
+        """{ "metadata": { "labels": { "app.kubernetes.io/managed-by": "redisinfra" } } }""";
 
-    private readonly JsonArray _steps = [];
-    private readonly JsonArray _messages = [];
+    private PreviewBuilder _preview = new(Pool, "cache");
     private bool _hasDiffOption;
 
-    private PreviewReport Report
-    {
-        get
-        {
-            var counts = _steps.CountBy(step => $"{step!["op"]}")
-                .Select(count => KeyValuePair.Create(count.Key, (JsonNode?)count.Value));
-            var json = new JsonObject
-            {
-                ["steps"] = _steps.DeepClone(),
-                ["diagnostics"] = _messages.DeepClone(),
-                ["changeSummary"] = new JsonObject(counts),
-            };
-            var preview = PreviewDocument.Read(json) with { IsUnfolded = _hasDiffOption };
-            return new PreviewReview([], null).Review(preview, new() { Target = "Kubernetes: lab" });
-        }
-    }
+    private PreviewReport Report => new PreviewReview([], null).Review(
+        _preview.Build() with { IsUnfolded = _hasDiffOption }, new() { Target = "Kubernetes: lab" });
 
     [Fact]
     public void ToText_ScaleOut_HasTheEffectsFirstAndOneLineForTheDeployment()
     {
-        Add("same", Pool, "cache");
-        Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.Data, "9 keys move")}");
-        Say(AddChild("create", Service, "cache-service", isLabelled: true), "RI2253 cache: Small.", "warning");
-        Say(AddChild("create", Topology, "cache-b-topology"), "a test pod tries the export");
+        _preview.Add("same", Pool, "cache");
+        _preview.Say(UpdateTopology(), EffectKind.Data, "9 keys move");
+        var service = _preview.AddChild("create", Service, "cache-service", Labelled);
+        _preview.Say(service, "RI2253 cache: Small.", "warning");
+        _preview.Say(_preview.AddChild("create", Topology, "cache-b-topology"), "a test pod tries the export");
 
         Assert.Equal(
             """
@@ -67,15 +54,14 @@ public sealed class PreviewReportTests
 
         int LinesFor(int shards)
         {
-            _steps.Clear();
-            _messages.Clear();
-            Add("same", Pool, "cache");
+            _preview = new(Pool, "cache");
+            _preview.Add("same", Pool, "cache");
             foreach (var shard in Enumerable.Range(0, shards))
             {
-                var urn = AddChild("update", Topology, $"cache-a-{shard}-topology");
+                var urn = UpdateTopology($"cache-a-{shard}-topology");
                 var rows = Enumerable.Range(0, shards).Select(row => $"\n  shard {row} is half full");
-                Say(urn, $"{new Effect(EffectKind.Data, $"{shard * 100} keys move{string.Concat(rows)}")}");
-                Say(urn, $"{shard * 100} keys stay");
+                _preview.Say(urn, EffectKind.Data, $"{shard * 100} keys move{string.Concat(rows)}");
+                _preview.Say(urn, $"{shard * 100} keys stay");
             }
 
             return Report.ToText().Split('\n').Length;
@@ -89,7 +75,7 @@ public sealed class PreviewReportTests
         foreach (var shard in shards)
         {
             var loss = new Effect(EffectKind.DataLoss, $"keys are lost\nallow change-{shard:x8}");
-            Say(AddChild("update", Topology, $"cache-a-{shard}-topology"), $"{loss}", "warning");
+            _preview.Say(UpdateTopology($"cache-a-{shard}-topology"), $"{loss}", "warning");
         }
 
         var text = Report.ToText();
@@ -101,8 +87,8 @@ public sealed class PreviewReportTests
     public void ToText_PlanWithTablesAndAWarning_OnlyLeavesOutTheTables()
     {
         var plan = new Effect(EffectKind.Data, "9 keys move\n  a -> b\nfill:\n  a 9 %\nwarning: A key is large.");
-        Add("same", Pool, "cache");
-        Say(AddChild("update", Topology, "cache-topology"), $"{plan}");
+        _preview.Add("same", Pool, "cache");
+        _preview.Say(UpdateTopology(), $"{plan}");
 
         Assert.Contains("cache: 9 keys move\n      warning: A key is large.\n\n", Report.ToText());
         Assert.Contains("9 keys move<br>warning: A key is large. |", Report.ToMarkdown());
@@ -112,10 +98,10 @@ public sealed class PreviewReportTests
     public void ToText_WithDiffOption_HasTheTablesAndEveryEffectAndResource()
     {
         _hasDiffOption = true;
-        Add("same", Pool, "cache");
-        Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.Data, "9 keys move\n  a -> b")}");
-        Say(urn: "", $"{new Effect(EffectKind.Stop, "shard 1 stops")}");
-        Say(urn: "", $"{new Effect(EffectKind.Stop, "shard 2 stops")}");
+        _preview.Add("same", Pool, "cache");
+        _preview.Say(UpdateTopology(), EffectKind.Data, "9 keys move\n  a -> b");
+        _preview.Say(urn: "", EffectKind.Stop, "shard 1 stops");
+        _preview.Say(urn: "", EffectKind.Stop, "shard 2 stops");
 
         Assert.Contains("9 keys move\n        a -> b\n", Report.ToText());
         Assert.DoesNotContain("more like this", Report.ToText());
@@ -126,8 +112,8 @@ public sealed class PreviewReportTests
     public void ToText_WarningOfANewResource_IsAnEffectWithAllItsLines()
     {
         var warning = new Effect(EffectKind.Data, "it can't be formed\n  a reason\n  the last reason");
-        Add("create", Pool, "cache");
-        Say(AddChild("create", Topology, "cache-topology"), $"{warning}", "warning");
+        _preview.Add("create", Pool, "cache");
+        _preview.Say(_preview.AddChild("create", Topology, "cache-topology"), $"{warning}", "warning");
 
         Assert.Matches("(?s)^Effects:\n    data: cache: it can't be formed\n.* the last reason\n", Report.ToText());
     }
@@ -135,11 +121,11 @@ public sealed class PreviewReportTests
     [Fact]
     public void Report_ResourcesOfTheProgram_AreAllListed_AlsoBelowOurComponent()
     {
-        Add("same", Pool, "cache");
-        AddChild("delete", Service, "cache-mine");
-        AddChild("update", "random:index/randomPassword:RandomPassword", "cache-token");
+        _preview.Add("same", Pool, "cache");
+        _preview.AddChild("delete", Service, "cache-mine");
+        _preview.AddChild("update", "random:index/randomPassword:RandomPassword", "cache-token");
         var buckets = Enumerable.Range(0, 30).Select(number => $"logs-{number}").ToList();
-        buckets.ForEach(name => Add("delete", Bucket, name));
+        buckets.ForEach(name => _preview.Add("delete", Bucket, name));
 
         Assert.All([Report.ToText(), Report.ToMarkdown()], text =>
         {
@@ -153,11 +139,11 @@ public sealed class PreviewReportTests
     [Fact]
     public void ToText_TallerThanTheTerminal_EndsWithTheMostSeriousEffect()
     {
-        Add("same", Pool, "cache");
-        Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(EffectKind.DataLoss, "9 keys are lost")}");
-        Say(AddChild("update", Topology, "cache-b-topology"), $"{new Effect(EffectKind.Data, "9 keys move")}");
+        _preview.Add("same", Pool, "cache");
+        _preview.Say(UpdateTopology(), EffectKind.DataLoss, "9 keys are lost");
+        _preview.Say(UpdateTopology("cache-b-topology"), EffectKind.Data, "9 keys move");
         foreach (var number in Enumerable.Range(0, 40))
-            Add("create", Bucket, $"logs-{number}");
+            _preview.Add("create", Bucket, $"logs-{number}");
 
         Assert.EndsWith("cache: 9 keys are lost\n\nKubernetes: lab\n", Report.ToText(width: 120, height: 38));
         Assert.StartsWith("Effects:", Report.ToText(width: 120, height: 60));
@@ -171,7 +157,7 @@ public sealed class PreviewReportTests
     [InlineData(EffectKind.Unknown, "**This change couldn't be fully checked.**")]
     public void ToMarkdown_Effect_BeginsWithTheVerdict(EffectKind kind, string verdict)
     {
-        Say(AddChild("update", Topology, "cache-topology"), $"{new Effect(kind, "it happens")}");
+        _preview.Say(UpdateTopology(), kind, "it happens");
 
         Assert.StartsWith($"{verdict}\n\n| effect |", Report.ToMarkdown());
     }
@@ -179,33 +165,12 @@ public sealed class PreviewReportTests
     [Fact]
     public void ToMarkdown_NoChangeButAWarning_SaysBoth_AndHasNoNotes()
     {
-        Say(AddChild("same", Topology, "cache-topology"), "RI2253 cache: Small.", "warning");
-        Say(urn: "", "the program prints hunter2");
+        _preview.Say(_preview.AddChild("same", Topology, "cache-topology"), "RI2253 cache: Small.", "warning");
+        _preview.Say(urn: "", "the program prints hunter2");
 
         Assert.StartsWith("**Nothing changes.** The preview has 1 warning.\n", Report.ToMarkdown());
         Assert.DoesNotContain("hunter2", Report.ToMarkdown());
     }
 
-    private static string Urn(string type, string name) => $"urn:pulumi:dev::shop::{type}::{name}";
-
-    private string AddChild(string op, string type, string name, bool isLabelled = false)
-    {
-        var labels = isLabelled ? """{ "app.kubernetes.io/managed-by": "redisinfra" }""" : "{}";
-        var state = new JsonObject
-        {
-            ["parent"] = Urn(Pool, "cache"),
-            ["inputs"] = JsonNode.Parse($$"""{ "metadata": { "labels": {{labels}} } }"""),
-        };
-        return Add(op, $"{Pool}${type}", name, state);
-    }
-
-    private string Add(string op, string type, string name, JsonObject? state = null)
-    {
-        var urn = Urn(type, name);
-        _steps.Add(new JsonObject { ["op"] = op, ["urn"] = urn, [op == "delete" ? "oldState" : "newState"] = state });
-        return urn;
-    }
-
-    private void Say(string urn, string text, string severity = "info") =>
-        _messages.Add(new JsonObject { ["urn"] = urn, ["message"] = text, ["severity"] = severity });
+    private string UpdateTopology(string name = "cache-topology") => _preview.AddChild("update", Topology, name);
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Cli.Previews;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Rollout;
@@ -14,10 +13,9 @@ public sealed class ProgramResourceTests
     private const string Pvc = "kubernetes:core/v1:PersistentVolumeClaim";
     private const string Loss = "data-loss: cache: its namespace shop is deleted, with all pods and PVCs in it";
 
-    private readonly JsonArray _steps = [];
+    private readonly PreviewBuilder _preview = new(Standalone, "cache");
 
-    private PreviewReport Report => new PreviewReview([], null).Review(
-        PreviewDocument.Read(new JsonObject { ["steps"] = _steps.DeepClone() }), new());
+    private PreviewReport Report => new PreviewReview([], null).Review(_preview.Build(), new());
 
     [Theory]
     [InlineData("delete", "delete")]
@@ -26,7 +24,7 @@ public sealed class ProgramResourceTests
     public void Review_NamespaceIsDeleted_IsALossAlthoughPvcsAreRetained(string ofDeployment, string ofNamespace)
     {
         AddDeployment(ofDeployment);
-        Add(ofNamespace, Namespace, "ns", """{ "metadata": { "name": "shop" } }""");
+        _preview.Add(ofNamespace, Namespace, "ns", """{ "metadata": { "name": "shop" } }""");
 
         Assert.Equal(Loss, $"{Report.Effects[0]}");
         Assert.DoesNotContain("kept", Report.ToText());
@@ -40,8 +38,9 @@ public sealed class ProgramResourceTests
     {
         AddDeployment("delete");
         if (isOnNfs)
-            AddChild("delete", "kubernetes:core/v1:PersistentVolume", "cache-nfs-pv", "{}");
-        Add("delete", Namespace, "ns", $$"""{ "metadata": { "name": "{{name}}" } }""")["retainOnDelete"] = isRetained;
+            _preview.AddChild("delete", "kubernetes:core/v1:PersistentVolume", "cache-nfs-pv");
+        _preview.Add("delete", Namespace, "ns", $$"""{ "metadata": { "name": "{{name}}" } }""");
+        _preview.LastStep["oldState"]!["retainOnDelete"] = isRetained;
 
         Assert.Equal("data: cache: it is removed; its volumes are kept", $"{Assert.Single(Report.Effects)}");
         Assert.Contains("Servers are removed, and their keys stay on their volumes.", Report.ToMarkdown());
@@ -54,7 +53,7 @@ public sealed class ProgramResourceTests
     public void Review_PvcBelowOurComponentIsDeleted_IsALossUnlessItIsThePrograms(string metadata, bool isLoss)
     {
         AddDeployment("same");
-        AddChild("delete", Pvc, "a", $$"""{ "metadata": {{metadata}} }""");
+        _preview.AddChild("delete", Pvc, "a", $$"""{ "metadata": {{metadata}} }""");
 
         Assert.Equal(isLoss, Report.Effects.Any(effect => effect.Kind == EffectKind.DataLoss));
     }
@@ -63,27 +62,10 @@ public sealed class ProgramResourceTests
     {
         var pvcs = new PvcGroup("data", ["cache-data"], IsRetained: true) { Bytes = 1 << 30 };
         var footprint = SpecJson.Write(new Footprint(pvcs.Totals) { DataPvcs = [pvcs] });
-        Add(op, Standalone, "cache", "{}");
-        AddChild(op, "kubernetes:apps/v1:StatefulSet", "cache",
+        _preview.Add(op, Standalone, "cache");
+        _preview.AddChild(op, "kubernetes:apps/v1:StatefulSet", "cache",
             """{ "metadata": { "annotations": { "redisinfra.io/durability": "volume" } } }""");
-        AddChild(op, "redisinfra:index:HealthCheck", "cache-last-check",
+        _preview.AddChild(op, "redisinfra:index:HealthCheck", "cache-last-check",
             $$"""{ "kubernetes": { "namespace": "shop" }, "footprint": {{footprint}} }""");
-    }
-
-    private void AddChild(string op, string type, string name, string inputs) =>
-        Add(op, $"{Standalone}${type}", name, inputs, parent: $"urn:pulumi:dev::shop::{Standalone}::cache");
-
-    /// <returns>The old state.</returns>
-    private JsonObject Add(string op, string type, string name, string inputs, string parent = "")
-    {
-        var state = new JsonObject { ["parent"] = parent, ["inputs"] = JsonNode.Parse(inputs) };
-        _steps.Add(new JsonObject
-        {
-            ["op"] = op,
-            ["urn"] = $"urn:pulumi:dev::shop::{type}::{name}",
-            ["oldState"] = state,
-            ["newState"] = op == "delete" ? null : state.DeepClone(),
-        });
-        return state;
     }
 }
