@@ -150,7 +150,7 @@ internal abstract class ComponentScope(ComponentTarget target)
             Parent = Owner,
             // Ordinary changes replace or delete almost every kind of child, so only a few children inherit Protect.
             Protect = false,
-            ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect, Inventory.Add },
+            ResourceTransformations = { DeclaredObjects.CheckFor(this), Collect, Inventory.Add },
         };
         options.ResourceTransformations.Add(TransformGuard.MarkChild(this));
         if (Args.Stopped)
@@ -218,18 +218,6 @@ internal abstract class ComponentScope(ComponentTarget target)
         if (ns is not null)
             metadata.Namespace = ns;
         return metadata;
-    }
-
-    /// <summary>
-    /// A ConfigMap with new content is deleted and created again under the same name. That fails if it has
-    /// inherited RetainOnDelete from a parent of the component, whose options the component can't see.
-    /// </summary>
-    private static ResourceTransformationResult? AllowReplacement(ResourceTransformationArgs child)
-    {
-        if (child.Resource is not ConfigMap)
-            return null;
-        child.Options.RetainOnDelete = false;
-        return new ResourceTransformationResult(child.Args, child.Options);
     }
 
     /// <summary>These children wait for pods. Pulumi doesn't pass the timeouts of a component on to them.</summary>

@@ -1,4 +1,3 @@
-using Pulumi.Kubernetes.Core.V1;
 using RedisInfra.Components.Tests.Harness;
 
 namespace RedisInfra.Components.Tests.Shared;
@@ -18,12 +17,11 @@ public sealed class RetainOnDeleteTests
 
     [Theory]
     [MemberData(nameof(MonitoredTopologies.Names), MemberType = typeof(MonitoredTopologies))]
-    public async Task Children_AnyTopology_OnlySecretsAndConfigMapsDoNotInherit(string topology)
+    public async Task Children_AnyTopology_AllInheritTheOption(string topology)
     {
         var children = await ProtectTests.ChildrenAsync(
             options => MonitoredTopologies.Declare(topology, new(), new(), options));
 
-        Assert.All(children, child => Assert.Equal(
-            child.Resource is Secret or ConfigMap ? false : null, child.Options.RetainOnDelete));
+        Assert.All(children, child => Assert.Null(child.Options.RetainOnDelete));
     }
 }
