@@ -27,7 +27,7 @@ public sealed class RedisStandalone : RedisComponent
         var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
         this.Warn(RedisStandaloneValidation.Warn(name, args));
         var scope = new RedisStandaloneScope(args, target);
-        var dataLoss = DataLoss.From(args.Server.Storage, args.Server.Persistence).Text;
+        var dataLoss = DataLoss.Describe(args.Server.Storage, args.Server.Persistence);
         Log.Info($"{scope.Subject}: {dataLoss}.", this);
 
         RedisStandalonePreflight.Declare(scope, options);

@@ -47,19 +47,19 @@ public sealed class RestoreTests : IDisposable
 
     /// <summary>Writes go on for longer than the longest loss, so that one above it would show.</summary>
     [Theory]
-    [InlineData("aof", 3)]
-    [InlineData("both", 3)]
-    [InlineData("aof always", 1)]
-    [InlineData("both always", 1)]
-    [InlineData("aof by the system", 1)]
-    public async Task AppendOnly_Killed_LosesAtMostWhatIsStated(string name, int seconds)
+    [InlineData("aof", 2)]
+    [InlineData("both", 2)]
+    [InlineData("aof always", 0)]
+    [InlineData("both always", 0)]
+    [InlineData("aof by the system", 0)]
+    public async Task AppendOnly_Killed_LosesAtMostWhatIsStated(string name, int statedSeconds)
     {
         var persistence = s_all[name];
-        var stated = DataLoss.From(new RedisStorage.Claims(), persistence).WhenKilled!.Value;
+        var stated = TimeSpan.FromSeconds(statedSeconds);
         await using var server = new LocalPod();
         await server.StartAsync(persistence, _deadline.Token);
         var writes = new NumberedWrites(server);
-        await writes.WriteAsync(TimeSpan.FromSeconds(seconds), _deadline.Token);
+        await writes.WriteAsync(stated + TimeSpan.FromSeconds(1), _deadline.Token);
 
         var killed = writes.Now;
         await server.KillAsync(_deadline.Token);

@@ -24,19 +24,7 @@ public sealed class DataLossTests
         (string Name, RedisStorage Value)[] places =
             [("claims", s_claims), ("nfs", s_nfs), ("ephemeral", new RedisStorage.Ephemeral())];
         Snapshots.CheckText("data-loss", string.Join('\n', all.SelectMany(persistence => places.Select(
-            place => $"{persistence.Name} on {place.Name}: {DataLoss.From(place.Value, persistence.Value).Text}"))));
-    }
-
-    [Fact]
-    public void Of_Rules_BoundsTimeByTheSoonestOfOneChange()
-    {
-        var loss = DataLoss.From(s_claims, RedisPersistence.Rdb(
-            new RedisSnapshotRule(TimeSpan.FromHours(1), 1), new RedisSnapshotRule(TimeSpan.FromMinutes(5), 1),
-            new RedisSnapshotRule(TimeSpan.FromMinutes(1), 10)));
-
-        Assert.Equal(TimeSpan.FromMinutes(5), loss.WhenKilled);
-        Assert.Null(DataLoss.From(
-            s_claims, RedisPersistence.Rdb(new RedisSnapshotRule(TimeSpan.FromMinutes(1), 2))).WhenKilled);
+            place => $"{persistence.Name} on {place.Name}: {DataLoss.Describe(place.Value, persistence.Value)}"))));
     }
 
     [Fact]
@@ -45,8 +33,8 @@ public sealed class DataLossTests
         foreach (var sync in new[] { RedisAofSync.EverySecond, RedisAofSync.Always, RedisAofSync.BySystem })
         {
             Assert.Equal(
-                DataLoss.From(s_claims, RedisPersistence.Aof(sync)),
-                DataLoss.From(s_claims, RedisPersistence.Both(sync)));
+                DataLoss.Describe(s_claims, RedisPersistence.Aof(sync)),
+                DataLoss.Describe(s_claims, RedisPersistence.Both(sync)));
         }
     }
 }
