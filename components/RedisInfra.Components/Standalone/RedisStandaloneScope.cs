@@ -13,11 +13,7 @@ internal sealed class RedisStandaloneScope(RedisStandaloneArgs args, ComponentTa
     /// <summary>The PVC is a separate object, because a Deployment has no templates for PVCs.</summary>
     public string PvcName => ObjectName("data");
 
-    /// <summary>
-    /// The folder on the volume, with the name of the StatefulSet's pod or of the Deployment. When the kind of workload
-    /// changes, the new pod starts before the old one is deleted, and two servers in the same folder would destroy the
-    /// data.
-    /// </summary>
+    /// <summary>The folder on the volume, with the name of the StatefulSet's pod or of the Deployment.</summary>
     public string Folder => IsStatefulSet ? $"{Name}-0" : Name;
 
     /// <summary>

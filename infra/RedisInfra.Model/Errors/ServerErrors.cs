@@ -67,8 +67,7 @@ public static class ServerErrors
 
     public static readonly DiagnosticDescriptor ChangeStopped = new(
         "RI3254",
-        Text: "A change stopped before it was complete, such as a move of keys, a switchover, or the removal of old "
-            + "servers.",
+        Text: "A change stopped before it was complete, such as a move of keys or a switchover.",
         Cause: "Finished steps are kept, and the message says what is left.",
         Remedy: "Remove the cause and run the command again: it continues. If an atomic migration of slots hangs, see "
             + "docs/data-loss.md#an-atomic-migration-hangs.");
