@@ -174,8 +174,7 @@ internal sealed record PodCredentials(
         return SecretVolume(CaSecret!, files.Select(file => (file, file)));
     }
 
-    public static VolumeMountArgs Mount(string name = Volume) =>
-        new() { Name = name, MountPath = Folder, ReadOnly = true };
+    public static VolumeMountArgs Mount() => new() { Name = Volume, MountPath = Folder, ReadOnly = true };
 
     private static ServerPorts PortsOf(ServerTls? tls) => tls?.Ports ?? ServerPorts.With(null);
 

@@ -47,9 +47,8 @@ internal static class Labels
         key is Name or Instance or Component or ManagedBy || key.StartsWith("redisinfra.io/", StringComparison.Ordinal);
 
     /// <summary>The labels of one object of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> Create(
-        string instance, string component, int? shard = null, string? pool = null) =>
-        WithComponent(Selector(instance, shard, pool), component);
+    internal static Dictionary<string, string> Create(string instance, string component, int? shard = null) =>
+        WithComponent(Selector(instance, shard), component);
 
     /// <summary>The labels of the pods with this selector, and of their workload.</summary>
     internal static Dictionary<string, string> ForPods(IEnumerable<KeyValuePair<string, string>> selector) =>

@@ -20,12 +20,6 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     /// <summary>The clock for timeouts.</summary>
     public TimeProvider Time { get; } = time ?? TimeProvider.System;
 
-    /// <summary>The member's open connection. A new connection is opened if there is none, or if it was lost.</summary>
-    /// <exception cref="RedisConnectionException">The member can't be reached.</exception>
-    /// <exception cref="RedisErrorException">The member refused the password or the user.</exception>
-    public Task<RespConnection> GetAsync(Member member, CancellationToken cancellationToken) =>
-        GetAsync(member, aside: false, cancellationToken);
-
     /// <inheritdoc/>
     public async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)

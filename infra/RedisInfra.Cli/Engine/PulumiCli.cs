@@ -70,20 +70,13 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     public Task<PulumiResult> FollowAsync(
         IEnumerable<string> arguments, Func<TextReader, Task> follow, CancellationToken cancellationToken) => RunAsync(
         new(Path, ["--non-interactive", .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true },
-        cancellationToken, follow: follow);
-
-    /// <summary>Runs a command that reads a value from its standard input, which other users can't see.</summary>
-    public Task<PulumiResult> SendAsync(
-        IEnumerable<string> arguments, string input, CancellationToken cancellationToken) => RunAsync(
-        new(Path, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }, cancellationToken, input);
+        cancellationToken, follow);
 
     private async Task<PulumiResult> RunAsync(
-        ProcessStartInfo start, CancellationToken cancellationToken, string? input = null,
-        Func<TextReader, Task>? follow = null)
+        ProcessStartInfo start, CancellationToken cancellationToken, Func<TextReader, Task>? follow = null)
     {
         cancellationToken.ThrowIfCancellationRequested();
         start.WorkingDirectory = Folder;
-        start.RedirectStandardInput = input is not null;
         // The CLI is a Go program with a small heap, and spends a fifth of its time collecting garbage by default.
         start.Environment.TryAdd("GOGC", "400");
         foreach (var (name, value) in Variables)
@@ -102,12 +95,6 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
         var output = ReadToEndAsync(start.RedirectStandardOutput ? process.StandardOutput : null, follow);
         var errors = ReadToEndAsync(start.RedirectStandardError ? process.StandardError : null);
-        if (input is not null)
-        {
-            await using var writer = process.StandardInput;
-            await writer.WriteAsync(input);
-        }
-
         await process.WaitForExitAsync();
         // A process that a signal has ended may have left its lock. Its exit code is 128 plus the signal.
         var wasKilled = process.ExitCode is > 128 and < 255;

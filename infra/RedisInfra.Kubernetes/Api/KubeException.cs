@@ -67,8 +67,7 @@ public sealed class KubeException : Exception
         }
 
         var causes = (answer["details"]?["causes"] as JsonArray ?? []).OfType<JsonObject>()
-            .Select(cause => new KubeCause(
-                (string?)cause["field"], (string?)cause["reason"] ?? "", redact((string?)cause["message"] ?? "")))
+            .Select(cause => new KubeCause((string?)cause["field"], (string?)cause["reason"] ?? ""))
             .ToList();
         var message = (string?)answer["message"];
         return new KubeException(
@@ -81,5 +80,4 @@ public sealed class KubeException : Exception
 /// <param name="Field">The field it is about, for example <c>spec.replicas</c>; null when the server names
 /// none.</param>
 /// <param name="Reason">The server's code for it, for example <c>FieldValueInvalid</c>.</param>
-/// <param name="Message">The server's message.</param>
-public sealed record KubeCause(string? Field, string Reason, string Message);
+public sealed record KubeCause(string? Field, string Reason);

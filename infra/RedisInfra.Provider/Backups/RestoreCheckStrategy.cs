@@ -8,6 +8,7 @@ using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Shared;
@@ -129,7 +130,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
         // In a preview, the ServiceAccount and the agent's Secret may not exist yet, so the Job must run without them.
         job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
-        if (await client.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
+        if (await client.GetAsync(inputs.RecordRef with { Kind = Kinds.ServiceAccount }, cancellationToken) is null)
             job = job.WithoutAccount();
         try
         {

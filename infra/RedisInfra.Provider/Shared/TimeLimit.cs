@@ -14,9 +14,6 @@ internal sealed class TimeLimit : IDisposable
 
     public CancellationToken Token => _timerOrCaller.Token;
 
-    /// <summary>Whether the time is over. A cancellation by the caller doesn't count.</summary>
-    public bool HasExpired => _timer.IsCancellationRequested;
-
     public void Dispose()
     {
         _timerOrCaller.Dispose();

@@ -51,8 +51,8 @@ internal sealed class ObjectReader
 
     public bool Has(string key) => Find(key, out _);
 
-    public void Missing(string key, string? reason = null, string? remedy = null) =>
-        Findings.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", reason, remedy ?? "Add this key.");
+    public void Missing(string key, string remedy = "Add this key.") =>
+        Findings.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", remedy: remedy);
 
     /// <summary>The reader for the keys below a key. If the key is missing, the reader has no keys.</summary>
     public ObjectReader Group(string key)

@@ -51,7 +51,7 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
 
     /// <inheritdoc/>
     public Task<ClientFindings> CheckClientsAsync(ServerAccess access, Installation source, CancellationToken token) =>
-        Task.FromResult(ClientFindings.None);
+        Task.FromResult(new ClientFindings([], [], []));
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<TargetLogin>> ReadLoginsAsync(CancellationToken token) => Task.FromResult(Logins);

@@ -130,8 +130,7 @@ public sealed class AclTableTests : IAsyncLifetime
     /// <summary>The reply of each version.</summary>
     private Task<RespValue[]> AskAsync(string[] command) => Task.WhenAll(_servers.Select(async server =>
     {
-        var connection = await _connections.GetAsync(
-            new Member($"{server.Port}", 0, 0, "127.0.0.1", server.Port), _deadline.Token);
-        return (await connection.ExecuteManyAsync([RespCommand.Create(command)], _deadline.Token))[0];
+        var member = new Member($"{server.Port}", 0, 0, "127.0.0.1", server.Port);
+        return (await _connections.SendAsync(member, [RespCommand.Create(command)], default, _deadline.Token))[0];
     }));
 }

@@ -101,7 +101,7 @@ public sealed class KubeClientTests
             """)!.AsObject();
         var refused = await Assert.ThrowsAsync<KubeException>(() => client.ApplyAsync(secret, null, default));
         Assert.Equal("bad value \"[secret]\" ([secret])", refused.Message);
-        Assert.Equal([new KubeCause("data.password", "FieldValueInvalid", "is [secret]")], refused.Causes);
+        Assert.Equal([new KubeCause("data.password", "FieldValueInvalid")], refused.Causes);
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Health;
@@ -23,15 +22,13 @@ public sealed class ClusterVerifier(
     /// <exception cref="StoppedException">A check still fails at its deadline.</exception>
     public async Task<VerificationReport> VerifyAsync(CancellationToken cancellationToken)
     {
-        var start = connections.Time.GetTimestamp();
         var observed = await AgreeAsync(cancellationToken);
         var stranded = await StrandedKeys.FindAsync(
             connections, $"Redis Cluster \"{desired.Name}\"", observed, desired.Members, cancellationToken);
         if (!stranded.IsEmpty)
             throw new StoppedException(stranded);
         var shards = await UseAsync(observed, cancellationToken);
-        var warnings = ClusterHealth.Check(observed);
-        return new VerificationReport(observed, warnings, shards, connections.Time.GetElapsedTime(start));
+        return new VerificationReport(observed, shards);
     }
 
     /// <summary>Every member's own view, once they are healthy and agree.</summary>
@@ -86,8 +83,5 @@ public sealed record VerificationOptions
 
 /// <summary>What a successful verification saw.</summary>
 /// <param name="Observed">Every member's own view; they agree.</param>
-/// <param name="Warnings">The health findings that aren't errors.</param>
 /// <param name="ShardsWritten">On how many shards a client wrote and read.</param>
-/// <param name="Elapsed">How long it took.</param>
-public sealed record VerificationReport(
-    ObservedCluster Observed, ImmutableArray<HealthFinding> Warnings, int ShardsWritten, TimeSpan Elapsed);
+public sealed record VerificationReport(ObservedCluster Observed, int ShardsWritten);

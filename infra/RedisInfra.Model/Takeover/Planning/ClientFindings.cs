@@ -12,9 +12,6 @@ public sealed record ClientFindings(
     /// <summary>The pods and Services by which the connections of the source are identified.</summary>
     public ClientCensus Census { get; init; } = ClientCensus.Empty;
 
-    /// <summary>Nothing to report.</summary>
-    public static ClientFindings None { get; } = new([], [], []);
-
     /// <inheritdoc cref="TakeoverRecord.Proxies"/>
     public IReadOnlyList<string> Proxies { get; init; } = [];
 

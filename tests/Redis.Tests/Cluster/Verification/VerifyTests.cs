@@ -2,6 +2,7 @@ using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using Xunit.Abstractions;
@@ -86,9 +87,8 @@ public sealed class VerifyTests(ITestOutputHelper output)
 
         var report = await new ClusterVerifier(connections, servers.Desired).VerifyAsync(cancellationToken);
 
-        output.WriteLine($"verified in {report.Elapsed.TotalMilliseconds:0} ms");
         Assert.Equal(3, report.ShardsWritten);
-        Assert.Empty(report.Warnings);
+        Assert.Empty(ClusterHealth.Check(report.Observed));
         var after = await connections.ObserveAsync(servers.Desired, cancellationToken);
         Assert.All(after.Live.Where(view => view.Self.IsMaster), view => Assert.Equal(0, view.KeyCount));
     }

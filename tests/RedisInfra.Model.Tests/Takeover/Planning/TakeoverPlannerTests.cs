@@ -109,5 +109,5 @@ public class TakeoverPlannerTests
         InfoText.Parse($"redis_version:7.0.1\nrole:master\nused_memory:{30 << 20}\ndb0:keys=50000\n{more}"));
 
     private static TakeoverPlan Plan(TakeoverRequest request, SourceSurvey survey, string info = "") =>
-        new TakeoverPlanner(request, new([Master("a", info)], []), survey).Plan(ClientFindings.None, ownFence: null);
+        new TakeoverPlanner(request, new([Master("a", info)], []), survey).Plan(new([], [], []), ownFence: null);
 }
