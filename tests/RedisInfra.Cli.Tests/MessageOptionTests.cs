@@ -40,7 +40,6 @@ public partial class MessageOptionTests
         ($"{Cli}Backups/DeleteCommand.cs", ["backup delete"]),
         ($"{Cli}Backups/ReleaseCommand.cs", ["backup release"]),
         ($"{Cli}Backups/Restore", ["restore"]),
-        ($"{Cli}Cluster/Arguments/AccessOptions.cs", [.. s_clusterCommands, "cluster create", "inspect"]),
         ($"{Cli}Cluster/Arguments/MoveFlags.cs", ["cluster rebalance", "cluster drain"]),
         ($"{Cli}Cluster/Creating/", ["cluster create"]),
         ($"{Cli}Cluster/Moving/PlanCommand.cs", ["cluster plan"]),

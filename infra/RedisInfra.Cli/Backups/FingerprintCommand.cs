@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;

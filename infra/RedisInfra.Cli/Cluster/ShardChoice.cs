@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Cluster.Discovery;
-using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Options;
 using RedisInfra.Contract.Events;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;

@@ -1,5 +1,5 @@
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 
 namespace RedisInfra.Cli.Takeover;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using RedisInfra.Admin.Top;
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using RedisInfra.Cli.Cluster.Commands;
+using RedisInfra.Cli.Options;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Top;
 using RedisInfra.Redis.Diagnostics;

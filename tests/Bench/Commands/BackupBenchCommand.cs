@@ -1,9 +1,9 @@
 using System.CommandLine;
 using RedisInfra.Bench.Backups;
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Idle;
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;

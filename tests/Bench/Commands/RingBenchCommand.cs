@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Twemproxy;
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;

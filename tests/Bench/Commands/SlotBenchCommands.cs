@@ -1,7 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Bench.Cluster;
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Options;
 using RedisInfra.Components;
 using Spectre.Console;
 

@@ -1,5 +1,5 @@
-using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Cli.Takeover;
 
 namespace RedisInfra.Cli.Tests.Takeover;

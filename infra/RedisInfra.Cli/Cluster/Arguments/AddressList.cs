@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;

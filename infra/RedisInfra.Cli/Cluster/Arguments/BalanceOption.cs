@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Cluster.Arguments;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;

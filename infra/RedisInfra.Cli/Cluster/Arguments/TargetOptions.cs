@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Cli.Options;
+using RedisInfra.Cli.Takeover;
 using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
+using RedisInfra.Cli.Options;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 

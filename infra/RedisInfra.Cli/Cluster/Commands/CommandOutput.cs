@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Options;
 using RedisInfra.Cli.Placement;
 using Spectre.Console;
 

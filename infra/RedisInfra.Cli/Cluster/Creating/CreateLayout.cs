@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Cli.Cluster.Arguments;
+using RedisInfra.Cli.Options;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Addresses;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
+using RedisInfra.Cli.Options;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Moving;

@@ -1,9 +1,9 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
-namespace RedisInfra.Cli.Cluster.Commands;
+namespace RedisInfra.Cli.Options;
 
-/// <summary>JSON as the cluster commands write it.</summary>
+/// <summary>How commands write JSON.</summary>
 internal static class JsonText
 {
     public static JsonSerializerOptions Options { get; } = new(JsonSerializerDefaults.Web)

@@ -1,6 +1,7 @@
 using System.CommandLine;
+using RedisInfra.Cli.Options;
 
-namespace RedisInfra.Cli.Cluster.Arguments;
+namespace RedisInfra.Cli.Takeover;
 
 /// <summary>Reads files that options name.</summary>
 internal static class ArgumentFile

@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Security.Cryptography.X509Certificates;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Cli.Options;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Cli.Cluster.Arguments;
+namespace RedisInfra.Cli.Takeover;
 
 /// <summary>The options for logging in to servers.</summary>
 internal sealed class AccessOptions

@@ -1,7 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Cli.Cluster.Arguments;
+namespace RedisInfra.Cli.Options;
 
 /// <summary>Collects the errors in a command line, to report all of them at once.</summary>
 internal sealed class Findings

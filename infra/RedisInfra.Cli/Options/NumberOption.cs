@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Stacks.Reading;
 
-namespace RedisInfra.Cli.Cluster.Arguments;
+namespace RedisInfra.Cli.Options;
 
 /// <summary>An option with a number or a duration within a range. An invalid value becomes a finding.</summary>
 internal sealed class NumberOption(string name, string description, string helpName, double min, double max)
