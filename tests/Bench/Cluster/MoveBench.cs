@@ -18,17 +18,19 @@ internal sealed class MoveBench(SlotBenchOptions options, ServerBuild build, int
         for (var run = 0; run < options.Runs; run++)
         {
             result.Ours.Add(await MeasureAsync(
-                any => options.Command("cluster", "rebalance", "--nodes", any.Endpoint, "--yes"), cancellationToken));
+                all => new ClusterStep(ClusterAction.Rebalance, ClusterStep.ShardsOf(all)).Command(options.Build),
+                cancellationToken));
             result.Theirs.Add(await MeasureAsync(
-                any => build.Command("redis-cli",
-                    ["--cluster", "rebalance", any.Endpoint, "--cluster-use-empty-masters", .. bestMode]),
+                all => build.Command("redis-cli",
+                    ["--cluster", "rebalance", all[0].Endpoint, "--cluster-use-empty-masters", .. bestMode]),
                 cancellationToken));
             options.Say($"  ours: {result.Ours[^1]}; theirs: {result.Theirs[^1]}");
         }
         return result;
     }
 
-    private async Task<Sample> MeasureAsync(Func<Member, ProcessStartInfo> mover, CancellationToken cancellationToken)
+    private async Task<Sample> MeasureAsync(
+        Func<IReadOnlyList<Member>, ProcessStartInfo> mover, CancellationToken cancellationToken)
     {
         await using var servers = await LoopbackServers.StartAsync(build, after, replicas: 0, cancellationToken);
         await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
@@ -40,7 +42,7 @@ internal sealed class MoveBench(SlotBenchOptions options, ServerBuild build, int
         // Otherwise the garbage of loading the keys is collected while the client is measured.
         GC.Collect();
         using var client = new SteadyClient(servers.Members.Select(member => member.Port));
-        var sample = await client.MeasureAsync(mover(servers.Members[0]), cancellationToken);
+        var sample = await client.MeasureAsync(mover(servers.Members), cancellationToken);
         await cluster.VerifyAsync(after, cancellationToken);
         return sample;
     }

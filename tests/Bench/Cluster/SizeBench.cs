@@ -21,27 +21,27 @@ internal static class SizeBench
         await using var servers = await LoopbackServers.StartAsync(ServerBuild.System, all, 0, cancellationToken);
         await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
         var cluster = new BenchCluster(nodes, servers.Members, options.Keys);
-        var (rows, any) = (new List<string[]>(), servers.Members[0].Endpoint);
+        var rows = new List<string[]>();
+        var shards = ClusterStep.ShardsOf(servers.Members).ToList();
 
-        await MeasureAsync("form", "create", "--nodes", string.Join(',', servers.Endpoints.Take(masters)), "--yes");
+        await MeasureAsync("form", new(ClusterAction.Form, shards[..masters]));
         await cluster.FillAsync(masters, cancellationToken);
         await cluster.FormAsync(all, cancellationToken);
-        await MeasureAsync($"grow to {all}", "rebalance", "--nodes", any, "--yes");
+        await MeasureAsync($"grow to {all}", new(ClusterAction.Rebalance, shards));
         await cluster.VerifyAsync(all, cancellationToken);
-        await MeasureAsync("check", "check", "--nodes", any);
-        await MeasureAsync(
-            "shrink", "drain", "--nodes", any, "--leaving", string.Join(',', servers.Endpoints.Skip(masters)), "--yes");
+        await MeasureAsync("check", new(ClusterAction.Verify, shards));
+        await MeasureAsync("shrink", new(ClusterAction.Drain, shards[..masters]) { Leaving = shards[masters..] });
         await cluster.VerifyAsync(masters, cancellationToken);
         return rows;
 
-        async Task MeasureAsync(string step, params string[] arguments)
+        async Task MeasureAsync(string name, ClusterStep step)
         {
             await Task.WhenAll(servers.Members.Select(member => AskAsync(member, "CONFIG", "RESETSTAT")));
-            var run = await MeasuredProcess.SucceedAsync(options.Command(["cluster", .. arguments]), cancellationToken);
+            var run = await MeasuredProcess.SucceedAsync(step.Command(options.Build), cancellationToken);
             var infos = await Task.WhenAll(servers.Members.Select(member => AskAsync(member, "INFO", "everything")));
             rows.Add(
             [
-                $"{masters}", step, $"{run.Elapsed.TotalSeconds:0.0}", Amounts.Count(infos.Sum(CommandsIn)),
+                $"{masters}", name, $"{run.Elapsed.TotalSeconds:0.0}", Amounts.Count(infos.Sum(CommandsIn)),
                 Amounts.Count(infos.Sum(info => info.Number("total_connections_received"))),
                 Amounts.Bytes(run.PeakBytes),
             ]);

@@ -1,16 +1,8 @@
-using System.Diagnostics;
-using RedisInfra.Cli.Common;
-
 namespace RedisInfra.Bench.Cluster;
 
 /// <summary>What the measurements of moving slots have in common.</summary>
 /// <param name="Keys">The number of keys, of 100 bytes each.</param>
 /// <param name="Runs">How often each side is measured.</param>
-/// <param name="Build">The folder with redisinfra.dll.</param>
+/// <param name="Build">The folder with Bench.dll.</param>
 /// <param name="Say">Receives each result.</param>
-internal sealed record SlotBenchOptions(int Keys, int Runs, string Build, Action<string> Say)
-{
-    /// <summary>Our command line, without the script that looks for changed sources.</summary>
-    public ProcessStartInfo Command(params IEnumerable<string> arguments) =>
-        new(DotNet.Program, [Path.Combine(Build, "redisinfra.dll"), .. arguments]);
-}
+internal sealed record SlotBenchOptions(int Keys, int Runs, string Build, Action<string> Say);

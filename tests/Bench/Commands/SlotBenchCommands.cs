@@ -29,7 +29,7 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
 
     private readonly Option<string?> _build = new("--build")
     {
-        Description = "Measure the redisinfra.dll in this folder, such as an earlier version. Not for the rows of up.",
+        Description = "Measure the Bench.dll in this folder, such as an earlier version. Not for the rows of up.",
     };
 
     /// <summary>The default version where micromamba has installed it, and else the newest one of Debian.</summary>

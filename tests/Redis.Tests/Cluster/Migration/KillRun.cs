@@ -1,6 +1,8 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Bench.Cluster;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
@@ -15,19 +17,20 @@ internal sealed class KillRun(MoveCluster cluster, Random random)
 
     private static IEnumerable<int> Shards => Enumerable.Range(0, Fourth + 1);
 
-    private string Nodes => string.Join(',', cluster.Members.Select(member => member.Endpoint));
-
     /// <summary>Many more kills than in CI, when set.</summary>
     public static bool IsWhole { get; } =
         Environment.GetEnvironmentVariable("REDISINFRA_ALL_KILLS") is { Length: > 0 };
 
     /// <summary>The fourth shard gets its part, or gives up all: by weight, or as one that leaves.</summary>
-    public string[] Arguments(ObservedCluster observed, bool isOut, int turn)
+    public ClusterStep Move(bool isOut, int turn)
     {
-        var fourth = MasterOf(observed, Fourth).Member.Endpoint;
-        string[] what = isOut ? ["rebalance"]
-            : turn % 2 == 0 ? ["rebalance", "--weights", $"{fourth}=0"] : ["drain", "--leaving", fourth, "--keep"];
-        return [.. what, "--nodes", Nodes, "--yes"];
+        var shards = ClusterStep.ShardsOf(cluster.Members).ToList();
+        var move = new ClusterStep(ClusterAction.Rebalance, shards);
+        if (isOut)
+            return move;
+        return turn % 2 == 0
+            ? move with { Weights = [1, 1, 1, 0] }
+            : move with { Shards = shards[..Fourth], Leaving = shards[Fourth..] };
     }
 
     /// <summary>
@@ -53,7 +56,7 @@ internal sealed class KillRun(MoveCluster cluster, Random random)
     /// Until every node is up and agrees on who is who; slots may be open and disputed. A master that died when it had
     /// taken a window, and nobody had heard of it, comes back beside its successor: it gives up what it has.
     /// </summary>
-    public async Task<ObservedCluster> UntilUpAsync()
+    public async Task UntilUpAsync()
     {
         while (true)
         {
@@ -62,9 +65,11 @@ internal sealed class KillRun(MoveCluster cluster, Random random)
             var second = Shards.Select(shard => MastersOf(observed, shard))
                 .FirstOrDefault(masters => masters.Count > 1);
             if (second is null)
-                return observed;
-            await MovingProcess.CompleteAsync(
-                ["rebalance", "--weights", $"{second[1].Member.Endpoint}=0", "--nodes", Nodes, "--yes"], cluster.Token);
+                return;
+            Member[] surplus = [second[1].Member];
+            var others = ClusterStep.ShardsOf(cluster.Members.Except(surplus));
+            var move = new ClusterStep(ClusterAction.Rebalance, [.. others, surplus]) { Weights = [1, 1, 1, 1, 0] };
+            await MovingProcess.CompleteAsync(move, cluster.Token);
         }
     }
 

@@ -1,19 +1,24 @@
 using System.Diagnostics;
 using System.Text;
-using Redis.Tests.Cluster.Commands;
+using RedisInfra.Bench.Cluster;
 
 namespace Redis.Tests.Cluster.Migration;
 
-/// <summary><c>redisinfra cluster …</c> as a process of its own, which tells when it begins to move slots.</summary>
+/// <summary>A move in a process of its own, which tells when it begins to move slots.</summary>
 internal sealed class MovingProcess : IDisposable
 {
     private readonly TaskCompletionSource _moving = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly StringBuilder _output = new();
     private readonly Process _process;
 
-    private MovingProcess(string[] arguments)
+    private MovingProcess(ClusterStep step)
     {
-        _process = CommandLine.Start(["cluster", .. arguments]);
+        var start = step.Command(AppContext.BaseDirectory);
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
+        // A runtime that is killed would leave a socket in the temporary folder.
+        start.Environment["DOTNET_EnableDiagnostics"] = "0";
+        _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) => Hear(line.Data);
         _process.ErrorDataReceived += (_, line) => Hear(line.Data);
         _process.BeginOutputReadLine();
@@ -32,14 +37,14 @@ internal sealed class MovingProcess : IDisposable
         }
     }
 
-    public static MovingProcess Start(params string[] arguments) => new(arguments);
+    public static MovingProcess Start(ClusterStep step) => new(step);
 
     /// <summary>Runs to the end, which has to be a good one; gives what it said.</summary>
-    public static async Task<string> CompleteAsync(string[] arguments, CancellationToken cancellationToken)
+    public static async Task<string> CompleteAsync(ClusterStep step, CancellationToken cancellationToken)
     {
-        using var process = Start(arguments);
+        using var process = Start(step);
         var exit = await process.EndAsync(cancellationToken);
-        Assert.True(exit == 0, $"{string.Join(' ', arguments)}: {exit}\n{process.Output}");
+        Assert.True(exit == 0, $"{string.Join(' ', step.Arguments)}: {exit}\n{process.Output}");
         return process.Output;
     }
 

@@ -1,9 +1,10 @@
+using RedisInfra.Bench.Cluster;
 using Xunit.Abstractions;
 
 namespace Redis.Tests.Cluster.Migration;
 
 /// <summary>
-/// kill -9 of <c>redisinfra cluster rebalance</c> and <c>drain --keep</c> at drawn points, under a client workload;
+/// kill -9 of the process that moves slots to a shard or away from it, at drawn points, under a client workload;
 /// some of the runs that resume are killed, too. Few in CI; the whole count:
 /// REDISINFRA_ALL_KILLS=1 ./redisinfra test migration.
 /// </summary>
@@ -26,11 +27,11 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
         for (var turn = 0; kills < s_kills && missed <= s_kills; turn++)
         {
             var isOut = turn % 2 == 0;
-            var arguments = run.Arguments(await cluster.ObserveAsync(), isOut, turn / 2);
+            var move = run.Move(isOut, turn / 2);
             bool isKilled;
             do
             {
-                isKilled = await KilledAsync(cluster, run, arguments, isOut, kills);
+                isKilled = await KilledAsync(cluster, run, move, isOut, kills);
                 if (isKilled)
                     kills++;
                 else
@@ -38,7 +39,7 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
             }
             while (isKilled && kills < s_kills && random.Next(3) == 0);
 
-            var printed = await MovingProcess.CompleteAsync(arguments, cluster.Token);
+            var printed = await MovingProcess.CompleteAsync(move, cluster.Token);
 
             if (isKilled)
                 output.WriteLine($"  then: {Sum(printed)}");
@@ -51,9 +52,9 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
     }
 
     private async Task<bool> KilledAsync(
-        MoveCluster cluster, KillRun run, string[] arguments, bool isOut, int kill)
+        MoveCluster cluster, KillRun run, ClusterStep move, bool isOut, int kill)
     {
-        using var process = MovingProcess.Start(arguments);
+        using var process = MovingProcess.Start(move);
         if (!await run.MomentAsync(process, isOut) || !await process.KillAsync(cluster.Token))
         {
             Assert.True(await process.EndAsync(cluster.Token) == 0, process.Output);
@@ -61,7 +62,7 @@ public sealed class ProcessKillTests(ITestOutputHelper output)
         }
         var observed = await cluster.ObserveAsync();
         var open = observed.Live.SelectMany(view => view.Self.OpenSlots).Select(slot => slot.Slot).Distinct().Count();
-        output.WriteLine($"kill {kill} ({arguments[0]}, {(isOut ? "out" : "in")}): "
+        output.WriteLine($"kill {kill} ({(isOut ? "out" : "in")}): "
             + $"{KillRun.MasterOf(observed, 3).Self.Slots.Count} slots at the fourth, {open} open");
         return true;
     }

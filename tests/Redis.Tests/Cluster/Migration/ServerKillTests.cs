@@ -64,8 +64,9 @@ public sealed class ServerKillTests(ITestOutputHelper output)
         for (var turn = 0; kills < s_kills && missed <= MaxMissed * s_kills; turn++)
         {
             var isOut = turn % 2 == 0;
-            var arguments = run.Arguments(await run.UntilUpAsync(), isOut, turn / 2);
-            using var process = MovingProcess.Start(arguments);
+            var move = run.Move(isOut, turn / 2);
+            await run.UntilUpAsync();
+            using var process = MovingProcess.Start(move);
             var isKilled = await run.MomentAsync(process, isOut) && await HitAsync(cluster, random, kills);
             if (isKilled)
                 kills++;
@@ -74,8 +75,8 @@ public sealed class ServerKillTests(ITestOutputHelper output)
             var exit = await process.EndAsync(cluster.Token);
             output.WriteLine($"  the run that saw it ended with {exit}");
             // Whether the run that saw it has come through or given up: another one finds nothing that it can't end.
-            arguments = run.Arguments(await run.UntilUpAsync(), isOut, turn / 2);
-            await MovingProcess.CompleteAsync(arguments, cluster.Token);
+            await run.UntilUpAsync();
+            await MovingProcess.CompleteAsync(move, cluster.Token);
             await run.AssertWellAsync(isOut);
         }
         var known = writer.Known;
