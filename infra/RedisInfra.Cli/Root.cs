@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Cli.Backups;
-using RedisInfra.Cli.Cluster;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Completion;
 using RedisInfra.Cli.Connect;
@@ -34,7 +33,7 @@ internal static class Root
         root.Add(new EventsCommand(console).Create());
         root.Add(new ConnectCommand(console).Create());
         root.Add(new ReportCommand(console).Create());
-        root.Add(new InspectCommand(console).Create());
+        root.Add(new InspectCommand().Create());
         root.Add(new RollbackCommand(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(new RestoreCommand(console).Create());
@@ -43,7 +42,6 @@ internal static class Root
         root.Add(new RestartCommand(console).Create());
         root.Add(new FailoverCommand(console).Create());
         root.Add(new ReplaceNodeCommand(console).Create());
-        root.Add(ClusterCommands.Create(console));
         CompletionCommand.AddTo(root);
         GroupedHelp.AddTo(root, console);
         return root;

@@ -16,7 +16,6 @@ namespace RedisInfra.Cli.Tests;
 public partial class MessageOptionTests
 {
     private const string Cli = "infra/RedisInfra.Cli/";
-    private const string Discovery = "infra/RedisInfra.Admin/Cluster/Discovery/";
 
     /// <summary>The commands that pass unknown options to Pulumi, with the options that messages name.</summary>
     private static readonly Dictionary<string, string[]> s_pulumiOptions = new()
@@ -27,26 +26,15 @@ public partial class MessageOptionTests
         ["config"] = ["--secret", "--path"],
     };
 
-    private static readonly string[] s_clusterCommands =
-        ["cluster plan", "cluster rebalance", "cluster drain", "cluster check", "cluster repair"];
-
     private static readonly string[] s_updates = ["up", "preview", "refresh", "destroy"];
 
     /// <summary>The commands under which the code of a file or folder runs. The first matching row applies.</summary>
     private static readonly (string Path, string[] Commands)[] s_owners =
     [
-        (Discovery, s_clusterCommands),
         ($"{Cli}Backups/BackupDownload.cs", ["backup download"]),
         ($"{Cli}Backups/DeleteCommand.cs", ["backup delete"]),
         ($"{Cli}Backups/ReleaseCommand.cs", ["backup release"]),
         ($"{Cli}Backups/Restore", ["restore"]),
-        ($"{Cli}Cluster/Arguments/MoveFlags.cs", ["cluster rebalance", "cluster drain"]),
-        ($"{Cli}Cluster/Creating/", ["cluster create"]),
-        ($"{Cli}Cluster/Moving/PlanCommand.cs", ["cluster plan"]),
-        ($"{Cli}Cluster/Moving/DrainCommand.cs", ["cluster drain"]),
-        ($"{Cli}Cluster/Moving/", ["cluster rebalance", "cluster drain"]),
-        ($"{Cli}Cluster/Repairing/", ["cluster repair"]),
-        ($"{Cli}Cluster/LeavingChoice.cs", ["cluster drain"]),
         ($"{Cli}Connect/", ["connect"]),
         ($"{Cli}Deploy/Update.cs", ["up", "preview"]),
         ($"{Cli}Deploy/", s_updates),
@@ -64,10 +52,8 @@ public partial class MessageOptionTests
         ($"{Cli}Takeover/", ["inspect"]),
         ($"{Cli}Top/", ["top"]),
 
-        // These files only show a message after the user has given the option, or to a command that can ask.
+        // This file only shows a message after the user has given the option, or to a command that can ask.
         ($"{Cli}Backups/BackupJobRunner.cs", ["backup delete", "backup release"]),
-        ($"{Cli}Cluster/ShardChoice.cs", ["cluster plan"]),
-        ($"{Cli}Cluster/", s_clusterCommands),
     ];
 
     private static readonly RootCommand s_root = CreateRoot();
@@ -84,12 +70,6 @@ public partial class MessageOptionTests
 
         Assert.True(findings.Count == 0, string.Join('\n', findings));
     }
-
-    /// <summary>Discovery is the only code outside of the command line that names options alone.</summary>
-    [Fact]
-    public void Discovery_Always_IsOnlyUsedByTheClusterCommands() => Assert.Equal(
-        [$"{Cli}Cluster/ClusterSession.cs"],
-        Sources("infra").Where(file => file.Text.Contains("new ClusterDiscovery(")).Select(file => file.Path));
 
     [Theory]
     [InlineData("infra/RedisInfra.Model/A.cs", "If they aren't needed, add --drop-strangers.", false)]

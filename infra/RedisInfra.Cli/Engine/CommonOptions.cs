@@ -19,7 +19,4 @@ internal static class CommonOptions
         new("--json", "-j") { Description = "Write one JSON document.", Recursive = true };
 
     public static Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
-
-    public static Option<bool> DryRun { get; } =
-        new("--dry-run") { Description = "Show what would be done; change nothing." };
 }

@@ -17,7 +17,7 @@ internal sealed class GroupedHelp(IAnsiConsole console, HelpAction standard) : S
         ("Every day", ["status", "top", "events", "connect", "switchover", "restart", "backup"]),
         ("Deploy", ["preview", "up", "refresh", "destroy"]),
         ("Recover", ["restore", "failover", "replace-node", "repair", "report"]),
-        ("Servers that were deployed in another way", ["inspect", "takeover", "cluster"]),
+        ("Servers that were deployed in another way", ["inspect", "takeover"]),
         ("Passed to Pulumi", ["stack", "config", "state", "import", "cancel", "login", "logout"]),
         ("Your shell", ["completion", "setup"]),
     ];

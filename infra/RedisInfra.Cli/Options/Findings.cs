@@ -8,13 +8,9 @@ internal sealed class Findings
 {
     private readonly List<Diagnostic> _errors = [];
 
-    public bool Any => _errors.Count > 0;
-
     /// <summary>An option is missing, has an invalid value, or doesn't fit another option.</summary>
     public void Invalid(string option, string text, string remedy) =>
-        Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
-
-    public void Add(Diagnostic error) => _errors.Add(error);
+        _errors.Add(CommandLineErrors.InvalidOption.At(option, text, remedy: remedy));
 
     /// <exception cref="DiagnosticException">Something was found.</exception>
     public void ThrowIfAny()

@@ -20,13 +20,13 @@ internal sealed class Approval(IAnsiConsole console, bool yes, IEnumerable<strin
     {
     }
 
-    public bool CanAsk { get; init; } = console.Profile.Capabilities.Interactive;
-
     public static Option<string[]> NodeIsOff { get; } = new("--node-is-off")
     {
         Description = "You have checked that this machine is powered off. Repeat the option for each machine.",
         HelpName = "node",
     };
+
+    private bool CanAsk => console.Profile.Capabilities.Interactive;
 
     /// <summary>Asks for the name of each machine that is neither out of service nor confirmed.</summary>
     /// <exception cref="DiagnosticException">A machine is ready, or isn't confirmed.</exception>

@@ -1,8 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Admin.Twemproxy.Files;
-using RedisInfra.Cli.Cluster.Arguments;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Options;
@@ -14,12 +12,11 @@ using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
-using Spectre.Console;
 
 namespace RedisInfra.Cli.Takeover;
 
 /// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It only reads the source.</summary>
-internal sealed class InspectCommand(IAnsiConsole console)
+internal sealed class InspectCommand
 {
     private static readonly string[] s_steps =
     [
@@ -29,8 +26,14 @@ internal sealed class InspectCommand(IAnsiConsole console)
         "Run `redisinfra status`. It names the old objects, and the page that says how to remove them.",
     ];
 
+    private readonly Option<string[]> _nodes = new("--nodes")
+    {
+        Description = "Addresses of servers or Sentinels.",
+        HelpName = "host:port,…",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
     private readonly Option<string?> _service = StringOption("A Service of the servers or Sentinels.", "--service");
-    private readonly AddressList _nodes = new("--nodes", "Addresses of servers or Sentinels.");
     private readonly Option<string?> _file = StringOption("A nutcracker.yml with the servers.", "--nutcracker-file");
     private readonly Option<string?> _pool = StringOption("The pool in that file, if it has several.", "--pool");
     private readonly Option<string?> _master =
@@ -47,17 +50,29 @@ internal sealed class InspectCommand(IAnsiConsole console)
     {
         var command = new Command("inspect", "Read an existing Redis, and print the deployment that takes it over.")
         {
-            _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _out, _stack,
+            _service, _nodes, _file, _pool, _master, _namespace, _context, _name, _out, _stack,
         };
         _access.AddTo(command);
-        command.SetAction((parsed, cancellationToken) => CommandRun.RunAsync(
-            console, parsed, timeout: null,
-            (_, cancellationToken) => RunAsync(parsed, cancellationToken), cancellationToken));
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            try
+            {
+                return await RunAsync(parsed, cancellationToken);
+            }
+            catch (Exception failure) when (failure.IsRequestFailure())
+            {
+                Terminal.Report(ErrorText.Format(failure.Message));
+                return ExitCodes.Failed;
+            }
+        });
         return command;
     }
 
     private static Option<string?> StringOption(string description, string name, params string[] aliases) =>
         new(name, aliases) { Description = description };
+
+    private static string[] SplitAtCommas(string list) =>
+        list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
@@ -168,7 +183,7 @@ internal sealed class InspectCommand(IAnsiConsole console)
         var request = new TakeoverRequest(parsed.GetValue(_namespace) ?? "")
         {
             Service = parsed.GetValue(_service),
-            Nodes = _nodes.Texts(parsed),
+            Nodes = [.. (parsed.GetValue(_nodes) ?? []).SelectMany(SplitAtCommas)],
             NutcrackerFile = parsed.GetValue(_file),
             Pool = parsed.GetValue(_pool),
             MasterName = parsed.GetValue(_master),

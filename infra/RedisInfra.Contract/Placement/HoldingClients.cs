@@ -4,8 +4,8 @@ using RedisInfra.Contract.Pods;
 namespace RedisInfra.Contract.Placement;
 
 /// <summary>
-/// The clients whose open connection holds the roles of a cluster's members. Jobs and the cluster commands only reach
-/// the servers, and not their agents. Such a hold ends by itself, with its connection.
+/// The clients whose open connection holds the roles of a cluster's members. Jobs and moves of slots only reach the
+/// servers, and not their agents. Such a hold ends by itself, with its connection.
 /// </summary>
 public static class HoldingClients
 {

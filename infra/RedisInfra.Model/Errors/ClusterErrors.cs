@@ -163,18 +163,4 @@ public static class ClusterErrors
         Cause: "Their disks still have data.",
         Remedy: "Nothing needs to be done: a member that starts from such a disk is checked first.",
         Severity.Warning);
-
-    public static readonly DiagnosticDescriptor SlotsClaimedTwice = new(
-        "RI3403",
-        Text: "Two members claim the same slots.",
-        Cause: "The member with the older epoch loses the slots and deletes their keys, and either may have the only "
-            + "value of a key.",
-        Remedy: "Wait some seconds for them to agree. If they don't, compare the keys: see "
-            + "docs/runbooks/delete-data.md#delete-the-keys-of-a-slot.");
-
-    public static readonly DiagnosticDescriptor AddressUnknown = new(
-        "RI3405",
-        Text: "A member has to be introduced to another member of the cluster.",
-        Cause: "No member reports its IP address, which CLUSTER MEET needs.",
-        Remedy: "Run CLUSTER MEET by hand.");
 }

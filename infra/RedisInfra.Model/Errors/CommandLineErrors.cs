@@ -24,25 +24,6 @@ public static class CommandLineErrors
         Cause: "",
         Remedy: "Correct the command as the message says.");
 
-    public static readonly DiagnosticDescriptor DifferentClusters = new(
-        "RI6041",
-        Text: "The given members don't know each other.",
-        Cause: "They belong to different clusters.",
-        Remedy: "Name members of a single cluster.");
-
-    public static readonly DiagnosticDescriptor MembersDisagree = new(
-        "RI6042",
-        Text: "A member doesn't know another member.",
-        Cause: "The members disagree about who belongs to the cluster.",
-        Remedy: "Wait until they agree, or run `redisinfra cluster repair`.");
-
-    public static readonly DiagnosticDescriptor MemberUnreachable = new(
-        "RI6043",
-        Text: "A member of the cluster is unreachable.",
-        Cause: "The command needs an answer from every member.",
-        Remedy: "Start the member, or give its new address if it has moved. If it is down for good and owns no slots, "
-            + "the message says how to leave it out.");
-
     public static readonly DiagnosticDescriptor NeedsConfirmation = new(
         "RI6046",
         Text: "The plan needs a confirmation, but there is no terminal to ask at.",

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Bench.Backups;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Options;
@@ -50,17 +49,16 @@ internal static class BackupBenchCommand
                 keys.ReadWhole(parsed, findings) ?? 1_000_000, bytes.ReadWhole(parsed, findings) ?? 100,
                 rounds.ReadWhole(parsed, findings) ?? 3);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(
-                console, parsed, null,
-                (output, stop) => RunAsync(CreateBench(stop), times, output), token);
-
-            BackupBench CreateBench(CancellationToken stop) =>
-                new(shared.Build(parsed), count, size, stop) { TimesImport = parsed.GetValue(import) };
+            var bench = new BackupBench(shared.Build(parsed), count, size, token)
+            {
+                TimesImport = parsed.GetValue(import),
+            };
+            return RunAsync(bench, times, new BenchOutput(console, parsed));
         });
         return command;
     }
 
-    private static async Task<int> RunAsync(BackupBench bench, int rounds, CommandOutput output)
+    private static async Task<int> RunAsync(BackupBench bench, int rounds, BenchOutput output)
     {
         List<BackupBenchRow> rows = [];
         while (rows.Count < rounds)

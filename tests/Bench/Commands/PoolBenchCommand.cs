@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Twemproxy;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Options;
@@ -40,15 +39,13 @@ internal static class PoolBenchCommand
             var shardCount = shards.ReadWhole(parsed, findings) ?? DefaultShards;
             var addedCount = added.ReadWhole(parsed, findings) ?? DefaultAdded;
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(
-                console, parsed, null,
-                (output, stop) => RunAsync(options, shardCount, addedCount, output, stop), token);
+            return RunAsync(options, shardCount, addedCount, new BenchOutput(console, parsed), token);
         });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        RingBenchOptions options, int shards, int added, CommandOutput output, CancellationToken cancellationToken)
+        RingBenchOptions options, int shards, int added, BenchOutput output, CancellationToken cancellationToken)
     {
         var rows = await PoolBench.RunAsync(options, shards, added, output.Report, cancellationToken);
         var peer = rows.Single(row => row.Step == PoolBenchRow.Peer);

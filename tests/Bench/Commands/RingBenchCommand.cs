@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Bench.Twemproxy;
-using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Options;
@@ -45,15 +44,13 @@ internal static class RingBenchCommand
                 IdleTime = idle.ReadDuration(parsed, findings) ?? options.IdleTime,
             };
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(
-                console, parsed, null,
-                (output, stop) => RunAsync(options, output, stop), token);
+            return RunAsync(options, new BenchOutput(console, parsed), token);
         });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        RingBenchOptions options, CommandOutput output, CancellationToken cancellationToken)
+        RingBenchOptions options, BenchOutput output, CancellationToken cancellationToken)
     {
         var rows = await RingBench.RunAsync(options, output.Report, cancellationToken);
         foreach (var same in rows.GroupBy(row => (row.Client is not null, row.Direction)))

@@ -2,18 +2,15 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Moq;
 using RedisInfra.Admin.Servers;
-using RedisInfra.Cli.Cluster.Checking;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Security;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Findings;
 using RedisInfra.Provider.Health;
-using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -103,19 +100,6 @@ public sealed class UncheckedTests
             () => StackStatus.ReadAsync(state.Deployments, default));
 
         Assert.StartsWith("RI4010", refused.Message);
-    }
-
-    [Fact]
-    public async Task Check_MemberThatStopsAnswering_IsntOk()
-    {
-        var records = ClusterNodesText.Parse(
-            $"{new string('a', 40)} 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n");
-        var observed = new ObservedCluster([new NodeView.Live(s_member, records, true, 0, true, "7.4.2", 15000, 0)]);
-        await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
-
-        var status = await ClusterStatusReader.DescribeAsync("cache", nodes, observed, default);
-
-        Assert.False(status.Ok);
     }
 
     /// <summary>The key says whether a ring is closed, and a server that loads its data answers INFO.</summary>

@@ -1,6 +1,7 @@
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Options;
 using RedisInfra.Cli.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Takeover;
 
@@ -30,7 +31,7 @@ public sealed class NewProjectTests : IDisposable
 
         project.Check(findings);
 
-        Assert.True(findings.Any);
+        Assert.Throws<DiagnosticException>(findings.ThrowIfAny);
         Assert.Throws<IOException>(() => project.Write("orders", "config: {}"));
         Assert.Equal("mine", File.ReadAllText(project.StackFile));
     }

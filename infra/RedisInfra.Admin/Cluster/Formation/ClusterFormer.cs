@@ -19,10 +19,6 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
     private readonly FormerOptions _options = options ?? new FormerOptions();
     private readonly List<FormationStep> _done = [];
 
-    /// <summary>Plans without changing anything.</summary>
-    public async Task<FormationResult> PlanAsync(CancellationToken cancellationToken) =>
-        FormationPlan.Plan(await nodes.ObserveAsync(desired, cancellationToken), desired);
-
     /// <summary>Forms the cluster.</summary>
     /// <exception cref="DiagnosticException">Forming is refused; nothing was changed after the reason was
     /// found.</exception>

@@ -25,8 +25,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     private readonly MoveOptions _options = options ?? new MoveOptions();
 
     /// <summary>
-    /// The lock that gives exclusive access. Callers that remove members or repair the cluster pass in the lock that
-    /// they hold for their whole run.
+    /// The lock that gives exclusive access. Callers that remove members pass in the lock that they hold for their
+    /// whole run.
     /// </summary>
     private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
         $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Report);

@@ -79,7 +79,7 @@ internal static class MembershipChecks
     {
         var members = input.Live.Where(view => view.Member.Shard == shard.Index);
         return $"One of them has to start over as a new master. {ResetChoice.Advise(input.Observed, members)}. "
-            + "Then run `redisinfra up`, or `redisinfra cluster create` if RedisInfra hasn't deployed these servers.";
+            + "Then run `redisinfra up`.";
     }
 
     /// <summary>

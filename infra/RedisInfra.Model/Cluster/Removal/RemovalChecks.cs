@@ -72,8 +72,7 @@ internal static class RemovalChecks
             yield return ClusterErrors.SlotsWithoutOwner.At(
                 input.Where,
                 $"Slots {uncovered} have no owner{input.Observed.Hearsay(uncovered)}.",
-                cause: "Their keys may be on a lost member, so no member is removed.",
-                remedy: "Bring back the member that had them, or repair the cluster first.");
+                cause: "Their keys may be on a lost member, so no member is removed.");
             yield break;
         }
         var name = Amounts.List(input.Unreachable.Select(view =>
@@ -136,7 +135,8 @@ internal static class RemovalChecks
                 $"{input.Where}, member {view.Member.Name}",
                 $"This master needs a switchover, and has {Amounts.Count(view.Self.OpenSlots.Length, "open slot")}.",
                 cause: "The replica that is promoted wouldn't know about them.",
-                remedy: "Finish the interrupted move with redisinfra cluster repair, and run the command again."));
+                remedy: "Declare the previous numbers of shards and replicas, and run `redisinfra up`, which finishes "
+                    + "the interrupted move. Then make this change again."));
 
     /// <summary>Waits for the replica of a dead owner to be promoted.</summary>
     private static string? FailoverDue(RemovalInput input)

@@ -1,7 +1,5 @@
 using Redis.Tests.Harness;
-using RedisInfra.Admin.Cluster.Discovery;
 using RedisInfra.Admin.Cluster.Formation;
-using RedisInfra.Admin.Cluster.Repair;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
@@ -51,21 +49,6 @@ public sealed class LostAddressTests : IAsyncLifetime
                 or FormationStep.SetConfig, $"{step}"));
         Assert.DoesNotContain(
             ClusterHealth.Check(outcome.Observed), finding => finding.Severity == Severity.Error);
-    }
-
-    [Fact]
-    public async Task Repair_NobodyFindsAnybody_IntroducesThem()
-    {
-        var nodes = Desired.Members.Select(member => member.Address).ToList();
-
-        var outcome = await new ClusterRepairer(
-            _connections, token => new ClusterDiscovery(_connections, [.. nodes]).FindAsync(token))
-            .RunAsync(_deadline.Token);
-
-        Assert.True(outcome.IsSound, string.Join('\n', outcome.Left));
-        Assert.DoesNotContain(
-            ClusterHealth.Check(await _connections.ObserveAsync(Desired, _deadline.Token)),
-            finding => finding.Severity == Severity.Error);
     }
 
     private async Task UntilLostAsync()

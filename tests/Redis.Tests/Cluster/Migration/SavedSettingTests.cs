@@ -1,7 +1,4 @@
 using Redis.Tests.Harness;
-using RedisInfra.Admin.Cluster.Discovery;
-using RedisInfra.Admin.Cluster.Repair;
-using RedisInfra.Model.Cluster.Repair;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace Redis.Tests.Cluster.Migration;
@@ -51,23 +48,6 @@ public sealed class SavedSettingTests
         var view = await cluster.ViewAsync(cluster.Master(3));
         Assert.True(view.Self is { IsMaster: true, Slots.IsEmpty: true });
         await cluster.Keys.AssertAllAsync();
-    }
-
-    [Fact]
-    public async Task Repair_ARunWasKilledWhileItKeptRoles_GivesThemBack()
-    {
-        await using var cluster = await MoveCluster.StartAsync();
-        await cluster.MoveAsync(cluster.Some);
-        await KilledAsync(cluster, Setting, isSet: true);
-
-        var first = cluster.Master(0).Address;
-        var outcome = await new ClusterRepairer(
-            cluster.Nodes, token => new ClusterDiscovery(cluster.Nodes, [first]).FindAsync(token))
-            .RunAsync(cluster.Token);
-
-        Assert.IsType<RepairStep.AllowReplicaMigration>(Assert.Single(outcome.Done));
-        Assert.True(outcome.IsSound, string.Join('\n', outcome.Left));
-        await AssertAsBeforeAsync(cluster);
     }
 
     /// <summary>A setting that was no before is nobody's to change.</summary>

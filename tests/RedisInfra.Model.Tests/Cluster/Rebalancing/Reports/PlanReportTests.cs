@@ -1,4 +1,3 @@
-using System.Text.Json;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
@@ -11,8 +10,6 @@ namespace RedisInfra.Model.Tests.Cluster.Rebalancing.Reports;
 
 public sealed class PlanReportTests
 {
-    private const string Tag = "<b>`a|b`";
-
     [Fact]
     public void Lines_APlan_SayWhatMovesWhereWhyAndForHowLong() => Assert.Equal("""
         2,048 slots with 20,480 keys, ~2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)
@@ -20,49 +17,11 @@ public sealed class PlanReportTests
           b-0 -> d-0       1 slot      10 keys   ~1000 B  7000: b-0 has too many
         functions are copied from a-0 to d-0 first
         cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        warning: RI9999 here: <b>`a|b` It is odd. Look at it.
+        warning: RI9999 here: It happened. It is odd. Look at it.
         """, string.Join('\n', PlanText.Lines(Plan())));
 
     [Fact]
-    public void Markdown_APlan_IsATableThatNoNameCanBreak() => Assert.Equal("""
-        **2,048 slots with 20,480 keys, \~2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)**
-
-        | from | to | slots | ranges | keys | bytes | why |
-        |---|---|--:|---|--:|--:|---|
-        | a-0 | d-0 | 2,047 | 0-2046 | 20,470 | \~2.0 MiB | a-0 has too many |
-        | b-0 | d-0 | 1 | 7000 | 10 | \~1000 B | b-0 has too many |
-
-        - functions are copied from a-0 to d-0 first
-        - cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
-        - warning: RI9999 here: `<b>'a\|b'` It is odd. Look at it.
-
-        Fingerprint `0123456789abcdef`
-
-        """, PlanMarkdown.Format(Plan()));
-
-    [Fact]
-    public void Json_APlan_HasEverythingThatIsInThePlan()
-    {
-        var json = JsonDocument.Parse(JsonOf(Plan())).RootElement;
-
-        Assert.Equal("steps", json.GetProperty("kind").GetString());
-        Assert.Equal("0123456789abcdef", json.GetProperty("fingerprint").GetString());
-        Assert.Equal("windows", json.GetProperty("method").GetString());
-        Assert.Equal((2048, 20480, 2_048_000), (json.GetProperty("slots").GetInt32(),
-            json.GetProperty("keys").GetInt64(), json.GetProperty("bytes").GetInt64()));
-        Assert.Equal(0.6, json.GetProperty("estimateSeconds").GetDouble());
-        Assert.Equal("""
-            {"from":"b-0","to":"d-0","slots":"7000","slotCount":1,"keys":10,"bytes":1000,"reason":"b-0 has too many"}
-            """, Compact(json.GetProperty("moves")[1]));
-        Assert.Equal("""{"from":"a-0","to":"d-0"}""", Compact(json.GetProperty("functionCopies")[0]));
-        Assert.Equal("""["b-0"]""", Compact(json.GetProperty("keepRole")));
-        Assert.Equal("RI9999", json.GetProperty("warnings")[0].GetProperty("code").GetString());
-        Assert.Equal("warning", json.GetProperty("warnings")[0].GetProperty("severity").GetString());
-        Assert.False(json.TryGetProperty("waiting", out _));
-    }
-
-    [Fact]
-    public void Reports_APlanWithData_ShowTheFillOfEachShard()
+    public void Lines_APlanWithData_ShowTheFillOfEachShard()
     {
         var plan = new RebalanceResult.Steps(Plan().Plan with
         {
@@ -77,8 +36,6 @@ public sealed class PlanReportTests
               a-0  ~2.9 MiB (75 %) -> ~930.7 KiB (24 %)   5,461 -> 3,414 slots
               d-0              0 B ->          ~2.0 MiB       0 -> 2,048 slots
             """, string.Join('\n', lines[3..6]));
-        Assert.Contains(@"| d-0 | 0 B | \~2.0 MiB | 0 | 2,048 |", PlanMarkdown.Format(plan));
-        Assert.Contains("\"bytesAfter\":953000", JsonOf(plan));
     }
 
     [Fact]
@@ -89,42 +46,31 @@ public sealed class PlanReportTests
         """, string.Join('\n', PlanText.Lines(Resume())));
 
     [Fact]
-    public void Json_OpenSlots_AreRanges() => Assert.Equal(
-        [("100", 1), ("7-9", 3)],
-        PlanDocument.From(Resume()).OpenSlots.Select(open => (open.Slots, open.SlotCount)));
-
-    [Fact]
-    public void Reports_Refused_NameEveryReason()
+    public void Lines_Refused_NameEveryReason()
     {
         var refused = new RebalanceResult.Refused([Finding("RI3201"), Finding("RI3011")]);
 
         Assert.Equal(3, PlanText.Lines(refused).Length);
-        Assert.Equal(["RI3201", "RI3011"], PlanDocument.From(refused).Refusals.Select(found => found.Code));
-        Assert.Contains("- RI3011 here:", PlanMarkdown.Format(refused));
     }
 
     [Fact]
-    public void Reports_NotReady_SayWhatIsWaitedFor()
+    public void Lines_NotReady_SayWhatIsWaitedFor()
     {
         var wait = new RebalanceResult.NotReady("a-0 loads its data");
 
         Assert.Equal("no plan yet: a-0 loads its data", Assert.Single(PlanText.Lines(wait)));
-        Assert.Equal("a-0 loads its data", PlanDocument.From(wait).Waiting);
-        Assert.Equal("**No plan yet**: a-0 loads its data\n", PlanMarkdown.Format(wait));
     }
 
     [Fact]
-    public void Reports_Balanced_SaySo()
+    public void Lines_Balanced_SaySo()
     {
         var balanced = new RebalanceResult.Balanced();
 
         Assert.Equal(PlanFormatter.Balanced, Assert.Single(PlanText.Lines(balanced)));
-        Assert.Equal("balanced", PlanDocument.From(balanced).Kind);
-        Assert.StartsWith("**Balanced**", PlanMarkdown.Format(balanced), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Reports_108Moves_TextHasTheTenLargestAndTheFilesHaveAll()
+    public void Lines_108Moves_ShowTheTenLargest()
     {
         var receiver = Member("new-0", 108);
         var moves = Enumerable.Range(0, 108).Select(i => new SlotMove(
@@ -137,8 +83,6 @@ public sealed class PlanReportTests
         Assert.Equal(12, lines.Length);
         Assert.StartsWith("  a-107 -> new-0 ", lines[1], StringComparison.Ordinal);
         Assert.Equal("  98 other moves  98 slots  4,753 keys  ~46.4 KiB  see the file", lines[^1]);
-        Assert.Contains("\"a-0\"", JsonOf(plan), StringComparison.Ordinal);
-        Assert.Contains("| a-0 |", PlanMarkdown.Format(plan), StringComparison.Ordinal);
     }
 
     private static RebalanceResult.Steps Plan()
@@ -167,12 +111,7 @@ public sealed class PlanReportTests
     }
 
     private static Diagnostic Finding(string code) =>
-        new DiagnosticDescriptor(code, Tag, "It is odd.", "Look at it.").At("here");
+        new DiagnosticDescriptor(code, "It happened.", "It is odd.", "Look at it.").At("here");
 
     private static Member Member(string name, int shard) => new(name, shard, 0, "127.0.0.1", 7000 + shard);
-
-    private static string Compact(JsonElement element) => JsonSerializer.Serialize(element);
-
-    private static string JsonOf(RebalanceResult result) =>
-        JsonSerializer.Serialize(PlanDocument.From(result), JsonSerializerOptions.Web);
 }
