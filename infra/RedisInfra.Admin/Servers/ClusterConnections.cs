@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Servers;
 public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess access, TimeProvider? time = null)
     : INodes, IAsyncDisposable
 {
-    private readonly ConcurrentDictionary<(string Member, bool Aside), Entry> _entries = new();
+    private readonly ConcurrentDictionary<string, Entry> _entries = new();
     private long _lastNumber;
 
     /// <summary>The way to open streams to members.</summary>
@@ -26,7 +26,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     {
         var connection = options.Connection is { } number
             ? GetByNumber(member, number)
-            : await GetAsync(member, options.UsesSecondConnection, cancellationToken);
+            : await GetAsync(member, cancellationToken);
         return await connection.ExecuteManyAsync(commands, options.Timeout, cancellationToken);
     }
 
@@ -34,7 +34,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     public async Task<NamedConnection> SetConnectionNameAsync(
         Member member, string name, CancellationToken cancellationToken)
     {
-        var entry = EntryFor(member, aside: false);
+        var entry = EntryFor(member);
         await entry.Opening.WaitAsync(cancellationToken);
         try
         {
@@ -56,7 +56,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     /// <inheritdoc/>
     public async Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken)
     {
-        var entry = EntryFor(member, aside: false);
+        var entry = EntryFor(member);
         await entry.Opening.WaitAsync(cancellationToken);
         try
         {
@@ -87,9 +87,10 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
         _entries.Clear();
     }
 
-    private async Task<RespConnection> GetAsync(Member member, bool aside, CancellationToken cancellationToken)
+    /// <summary>The member's open connection. A new connection is opened if there is none, or if it was lost.</summary>
+    private async Task<RespConnection> GetAsync(Member member, CancellationToken cancellationToken)
     {
-        var entry = EntryFor(member, aside);
+        var entry = EntryFor(member);
         await entry.Opening.WaitAsync(cancellationToken);
         try
         {
@@ -101,7 +102,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
         }
     }
 
-    private Entry EntryFor(Member member, bool aside) => _entries.GetOrAdd((member.Name, aside), _ => new Entry());
+    private Entry EntryFor(Member member) => _entries.GetOrAdd(member.Name, _ => new Entry());
 
     /// <summary>Opens a connection; only the holder of the entry's semaphore may call it.</summary>
     private async Task<RespConnection> OpenAsync(Entry entry, Member member, CancellationToken cancellationToken)
@@ -120,7 +121,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     /// <summary>The connection with this number. Throws if it is no longer the member's current connection.</summary>
     private RespConnection GetByNumber(Member member, long number)
     {
-        var entry = EntryFor(member, aside: false);
+        var entry = EntryFor(member);
         if (entry.Number != number || entry.Connection is not { } connection)
             throw new RedisConnectionException(ConnectionFailure.Closed, $"the connection to {member.Name} was lost");
         return connection;

@@ -50,13 +50,9 @@ public interface INodes
 /// <summary>Options for sending commands.</summary>
 /// <param name="Timeout">The timeout from sending to the last reply; null for the default of
 /// <see cref="ClusterAccess"/>.</param>
-/// <param name="UsesSecondConnection">Whether to use a second connection, so that the commands don't wait for
-/// outstanding
-/// replies.</param>
 /// <param name="Connection">The <see cref="NamedConnection.Number"/> of the only connection that may be used; null for
 /// any.</param>
-public readonly record struct SendOptions(
-    TimeSpan? Timeout = null, bool UsesSecondConnection = false, long? Connection = null);
+public readonly record struct SendOptions(TimeSpan? Timeout = null, long? Connection = null);
 
 /// <summary>A connection to a member, and its name there (<c>CLIENT SETNAME</c>).</summary>
 /// <param name="Number">A unique number: a reopened connection has a new one.</param>

@@ -11,8 +11,6 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed, ClusterLoad load)
 {
-    private const int GentleParts = 8;
-
     /// <summary>Each source forks, and more sources on one host would take its CPUs away from clients.</summary>
     private const int MaxSourcesPerHost = 4;
     private readonly ClusterMasters _masters = new(context, observed);
@@ -21,14 +19,13 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     public async Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
         var dialect = SlotTaskDialect.For(method);
-        var maxImports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
         await Task.WhenAll(moves.Select(move => move.From).Distinct()
             .Select(from => context.Handoffs.LengthenPauseAsync(from, dialect)));
         await SideBySide.RunAsync(moves, MayStart, move => MoveAsync(move, dialect), context.Stop);
 
         bool MayStart(SlotMove move, IReadOnlyCollection<SlotMove> running)
         {
-            if (running.Count(other => other.To == move.To) >= maxImports)
+            if (running.Count(other => other.To == move.To) >= dialect.MaxImports)
                 return false;
             if (running.Count(other => other.From.Host == move.From.Host) >= MaxSourcesPerHost)
                 return false;
@@ -44,19 +41,10 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
         var slots = new Queue<int>(move.Slots);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
         var window = _masters.CreateWindow(move.From, move.To, [], bytesPerKey);
-        var share = new LatencyShare();
         while (slots.Count > 0 && !context.IsStopping)
         {
-            await context.PauseAsync();
-            await context.Latency.CalmAsync(window, context.Stop);
-            if (context.IsStopping)
-                return;
-            var start = context.Nodes.Time.GetTimestamp();
-            var taskSlots = Take(slots, share.Value / (context.Options.Gentle ? GentleParts : 1), dialect);
+            var taskSlots = Take(slots, dialect);
             await new AtomicTask(context, _masters, window with { Slots = [.. taskSlots] }, dialect).RunAsync();
-            await context.Latency.YieldAsync(window, share, TimeSpan.Zero, context.Abort);
-            if (context.Options.Gentle && slots.Count > 0)
-                await context.DelayAsync(context.Nodes.Time.GetElapsedTime(start));
         }
     }
 
@@ -64,10 +52,10 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     /// Takes slots up to a limit of bytes: the source buffers clients' writes until the end, and cancelling a migration
     /// discards its work.
     /// </summary>
-    private List<int> Take(Queue<int> slots, double share, SlotTaskDialect dialect)
+    private List<int> Take(Queue<int> slots, SlotTaskDialect dialect)
     {
-        var bytesLeft = context.Options.MaxTaskBytes * share;
-        var keysLeft = dialect.MaxKeys * share;
+        var bytesLeft = context.Options.MaxTaskBytes;
+        var keysLeft = dialect.MaxKeys;
         var taken = new List<int>();
         while (slots.TryPeek(out var next))
         {

@@ -291,7 +291,7 @@ internal sealed class AtomicTask(
             _maxCounted = keys;
             RecordProgress();
         }
-        context.Tally.Keys(keys - _counted, (keys - _counted) * window.BytesPerKey);
+        context.Tally.Keys(keys - _counted);
         _counted = keys;
     }
 }

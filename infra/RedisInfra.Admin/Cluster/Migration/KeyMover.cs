@@ -27,7 +27,6 @@ internal sealed class KeyMover(
         List<RespCommand> first = [.. opening, .. listing.NextCommands(source.Pace.Keys)];
         if (first.Count == 0)
             return;
-        context.Latency.Watch(window.From, window.To);
         source.Pace.Expect(window.BytesPerKey);
         var replies = await context.ExecuteAsync(window.From, first);
         var batch = listing.Read(replies.AsSpan(opening.Count));
@@ -42,7 +41,6 @@ internal sealed class KeyMover(
                 batch = listing.Read(await context.ExecuteAsync(window.From, further));
                 continue;
             }
-            await context.PauseAsync();
             StopUnlessNearlyDone(listing);
             var next = await MoveBatchAsync(batch, listing);
             if (next is null)
@@ -78,9 +76,6 @@ internal sealed class KeyMover(
             await RetryAsync(failed);
             return null;
         }
-        if (context.Options.Gentle)
-            await context.DelayAsync(took * (MoveOptions.GentleParts - 1));
-        await context.Latency.YieldAsync(window, source.Pace.Share, took, context.Abort);
         return listing.Read(replies.AsSpan(batch.Count));
     }
 
@@ -160,6 +155,6 @@ internal sealed class KeyMover(
     private void Count(long keys)
     {
         Moved += keys;
-        context.Tally.Keys(keys, keys * window.BytesPerKey);
+        context.Tally.Keys(keys);
     }
 }

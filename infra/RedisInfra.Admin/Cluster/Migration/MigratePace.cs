@@ -26,9 +26,6 @@ internal sealed class MigratePace(TimeSpan budget)
     private double _secondsPerKey = FirstSecondsPerKey;
     private double _expectedSecondsPerKey = ExpectedSecondsPerKey;
 
-    /// <summary>The share of the budget that a batch may use.</summary>
-    public LatencyShare Share { get; } = new();
-
     /// <summary>Number of keys for the next batch.</summary>
     public int Keys { get; private set; } = FirstKeys;
 
@@ -55,7 +52,7 @@ internal sealed class MigratePace(TimeSpan budget)
         var weight = Smoothing * Math.Min(1, (double)keys / Keys);
         _secondsPerKey += weight * ((took / keys) - _secondsPerKey);
         _secondsPerKey = Math.Clamp(_secondsPerKey, 1e-7, 10);
-        var seconds = budget.TotalSeconds * Share.Value;
+        var seconds = budget.TotalSeconds;
         var minKeys = seconds * MinShareOfExpected / _expectedSecondsPerKey;
         var wanted = Math.Min(Math.Max(seconds / _secondsPerKey, minKeys), MaxKeys);
         // The batch grows to at most twice its size: one lucky measurement must not make the next batch long.

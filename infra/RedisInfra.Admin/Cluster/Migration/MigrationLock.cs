@@ -97,8 +97,8 @@ internal sealed class MigrationLock : INodes
     public async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
-        // Commands that change nothing don't need the lock.
-        if (!IsHeld || options.UsesSecondConnection)
+        // Before a run has taken the lock, it only reads.
+        if (!IsHeld)
             return await _nodes.SendAsync(member, commands, options, cancellationToken);
         var connection = await _nodes.SetConnectionNameAsync(member, _name, cancellationToken);
         if (!_admitted.ContainsKey((member.Name, connection.Number)))

@@ -19,9 +19,6 @@ internal sealed class MoveContext(
 
     public MoveTally Tally { get; } = tally;
 
-    /// <summary>Measures the latency for clients.</summary>
-    public LatencyWatch Latency { get; } = new(nodes, tally, options.LatencyLimit);
-
     /// <summary>Failures of atomic migrations.</summary>
     public AtomicFailures Failures { get; } = new();
 
@@ -63,7 +60,7 @@ internal sealed class MoveContext(
         return Nodes.Time.GetElapsedTime(start);
     }
 
-    /// <summary>Pauses to slow the move down, or between two checks of work that the watchdog limits.</summary>
+    /// <summary>Pauses before a retry, or between two checks of work that the watchdog limits.</summary>
     public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
 
     public Wait StartWait(string description, TimeSpan timeout) =>
@@ -74,20 +71,4 @@ internal sealed class MoveContext(
     /// later, and only matters while other slots keep moving.
     /// </summary>
     public Wait StartWait(string description) => StartWait(description, Options.StallTimeout * 2);
-
-    /// <summary>Waits while the move is paused, unless it should stop.</summary>
-    public async Task PauseAsync()
-    {
-        if (Options.Control is not { IsPaused: true } control)
-            return;
-        try
-        {
-            await control.WaitAsync(stop);
-            Tally.Step();
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // A paused move can be stopped without resuming it.
-        }
-    }
 }

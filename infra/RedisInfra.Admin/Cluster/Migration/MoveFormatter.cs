@@ -9,8 +9,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal static class MoveFormatter
 {
     /// <summary>A plan on one line.</summary>
-    public static string Plan(RebalancePlan plan, bool isGentle) =>
-        $"moving {PlanFormatter.Summary(plan, MoveSpeed.For(plan.Method, isGentle))}";
+    public static string Plan(RebalancePlan plan) => $"moving {PlanFormatter.Summary(plan)}";
 
     /// <summary>The reason to stop a move that seems to kill a server.</summary>
     public static MoveTroubleException Killed(string server) => new(
@@ -21,7 +20,7 @@ internal static class MoveFormatter
     public static MoveStoppedException Stopped(
         string cluster, string reason, MoveTally tally, Exception inner, IEnumerable<Diagnostic> possibleLosses)
     {
-        var progress = tally.Progress(isPaused: false);
+        var progress = tally.Progress();
         var state = "Nothing was changed.";
         if (tally.IsTouched && progress is not null)
         {
@@ -34,6 +33,6 @@ internal static class MoveFormatter
             $"Moving slots stopped. {reason}",
             cause: state,
             remedy: "Running the command again continues from there.");
-        return new MoveStoppedException([stopped, .. possibleLosses], progress, inner);
+        return new MoveStoppedException([stopped, .. possibleLosses], inner);
     }
 }

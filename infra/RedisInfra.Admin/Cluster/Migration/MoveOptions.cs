@@ -5,28 +5,11 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>Options for moving slots.</summary>
 public sealed record MoveOptions
 {
-    /// <summary>The factor by which a gentle move is slower.</summary>
-    internal const int GentleParts = 4;
-
     /// <summary>
     /// The target duration of one batch of MIGRATEs: more keys at once are faster but block clients longer. Null for
     /// a quarter of a round trip to the servers, from 1 to 20 ms.
     /// </summary>
     public TimeSpan? Budget { get; init; }
-
-    /// <summary>
-    /// Whether to disturb clients as little as possible: a quarter of the budget, a pause of three times the duration
-    /// of each MIGRATE, and four times as many slots at once, because opening and closing a window also delays clients.
-    /// Off.
-    /// </summary>
-    public bool Gentle { get; init; }
-
-    /// <summary>
-    /// The latency limit; null for none. The move slows down while a PING over a separate connection to a source or
-    /// destination takes longer, but never below a sixteenth of its speed. An atomic migration can't be slowed down, so
-    /// the next migration waits until PINGs are within the limit.
-    /// </summary>
-    public TimeSpan? LatencyLimit { get; init; }
 
     /// <summary>
     /// The maximum number of slots that are open at once between two masters. 256 by default; up to 4 times as many if
@@ -40,9 +23,7 @@ public sealed record MoveOptions
     /// </summary>
     public int MaxSources { get; init; } = 3;
 
-    /// <summary>
-    /// The approximate limit of bytes for one atomic migration. 256 MiB by default; a gentle move uses an eighth.
-    /// </summary>
+    /// <summary>The approximate limit of bytes for one atomic migration. 256 MiB by default.</summary>
     public long MaxTaskBytes { get; init; } = 256 * 1024 * 1024;
 
     /// <summary>The migration method; null for the best method that all masters support.</summary>
@@ -77,13 +58,4 @@ public sealed record MoveOptions
 
     /// <summary>Receives a message for each event: a plan, a wait, a retry.</summary>
     public Action<string>? Report { get; init; }
-
-    /// <summary>Pauses and resumes the move; null if not needed.</summary>
-    public MoveControl? Control { get; init; }
-
-    /// <summary>
-    /// The <see cref="ClusterFingerprint"/> for which the plan was made. Nothing is changed if the cluster's
-    /// fingerprint differs. Null for no check.
-    /// </summary>
-    public string? ExpectedFingerprint { get; init; }
 }

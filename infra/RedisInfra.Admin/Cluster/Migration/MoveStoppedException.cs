@@ -6,9 +6,5 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// A move stopped before its end. The cluster is consistent: moved slots stay where they are, and the next run finishes
 /// the open slots.
 /// </summary>
-public sealed class MoveStoppedException(IReadOnlyList<Diagnostic> findings, MoveProgress? progress, Exception inner)
-    : StoppedException(findings, inner)
-{
-    /// <summary>The progress so far, or null if nothing had started.</summary>
-    public MoveProgress? Progress { get; } = progress;
-}
+public sealed class MoveStoppedException(IReadOnlyList<Diagnostic> findings, Exception inner)
+    : StoppedException(findings, inner);

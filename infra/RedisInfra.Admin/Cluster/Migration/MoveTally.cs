@@ -18,7 +18,6 @@ internal sealed class MoveTally(TimeProvider time)
     private long _keysTotal;
     private int _slotsDone;
     private long _keysDone;
-    private double _bytesDone;
 
     /// <summary>Whether anything was changed at a member.</summary>
     public bool IsTouched { get; private set; }
@@ -63,14 +62,13 @@ internal sealed class MoveTally(TimeProvider time)
             _lastStep = time.GetTimestamp();
     }
 
-    public void Keys(long keys, double bytes)
+    public void Keys(long keys)
     {
         if (keys == 0)
             return;
         lock (_lock)
         {
             _keysDone += keys;
-            _bytesDone += bytes;
             _lastStep = time.GetTimestamp();
         }
     }
@@ -107,7 +105,7 @@ internal sealed class MoveTally(TimeProvider time)
     }
 
     /// <summary>The progress, or null if nothing has started.</summary>
-    public MoveProgress? Progress(bool isPaused)
+    public MoveProgress? Progress()
     {
         lock (_lock)
         {
@@ -116,8 +114,8 @@ internal sealed class MoveTally(TimeProvider time)
             var elapsed = time.GetElapsedTime(start);
             // The planned number is an estimate: clients add and delete keys.
             var keysTotal = Math.Max(_keysTotal, _keysDone);
-            return new MoveProgress(_slotsDone, Math.Max(_slotsTotal, _slotsDone), _keysDone, keysTotal,
-                (long)_bytesDone, elapsed, Left(elapsed, keysTotal), isPaused);
+            return new MoveProgress(
+                _slotsDone, Math.Max(_slotsTotal, _slotsDone), _keysDone, elapsed, Left(elapsed, keysTotal));
         }
     }
 
@@ -135,14 +133,9 @@ internal sealed class MoveTally(TimeProvider time)
 /// <param name="SlotsDone">Slots that have moved.</param>
 /// <param name="SlotsTotal">All slots to move.</param>
 /// <param name="KeysDone">Keys that have moved.</param>
-/// <param name="KeysTotal">Keys to move, counted when the plan was made.</param>
-/// <param name="BytesDone">Estimated bytes that have moved.</param>
 /// <param name="Elapsed">Time since the first slot.</param>
 /// <param name="Left">Estimated remaining time, or null if unknown.</param>
-/// <param name="IsPaused">Whether the move is paused.</param>
-public sealed record MoveProgress(
-    int SlotsDone, int SlotsTotal, long KeysDone, long KeysTotal, long BytesDone, TimeSpan Elapsed,
-    TimeSpan? Left, bool IsPaused)
+public sealed record MoveProgress(int SlotsDone, int SlotsTotal, long KeysDone, TimeSpan Elapsed, TimeSpan? Left)
 {
     /// <summary>Average number of keys per second.</summary>
     public double KeysPerSecond => Elapsed > TimeSpan.Zero ? KeysDone / Elapsed.TotalSeconds : 0;

@@ -24,10 +24,7 @@ internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTa
                 break;
             }
             Report();
-            var isPaused = options.Control is { IsPaused: true };
-            if (isPaused)
-                tally.Step();
-            else if (tally.Idle > options.StallTimeout)
+            if (tally.Idle > options.StallTimeout)
                 stop.Stall($"there was no progress for {options.StallTimeout.TotalSeconds:0} s{Waiting()}");
         }
         Report();
@@ -41,7 +38,7 @@ internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTa
 
     private void Report()
     {
-        if (options.Progress is { } report && tally.Progress(options.Control is { IsPaused: true }) is { } progress)
+        if (options.Progress is { } report && tally.Progress() is { } progress)
             report(progress);
     }
 }

@@ -4,7 +4,6 @@ using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -38,12 +37,6 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 
     /// <summary>The target of the plan that this run has begun. Later rounds only finish that plan.</summary>
     private SlotTarget? _begun;
-
-    /// <summary>A copy with other options. Right after planning, the copy reuses the measurement of the data.</summary>
-    /// <param name="otherOptions">The options.</param>
-    /// <param name="shown">The target of the plan that the copy carries out; null to plan anew.</param>
-    public Rebalancer With(MoveOptions otherOptions, SlotTarget? shown) =>
-        new(_givenNodes, request with { Target = shown }, otherOptions) { _measured = _measured };
 
     /// <summary>Plans without changing anything.</summary>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
@@ -87,7 +80,6 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         {
             watchdog.End();
             await watching;
-            await context.Latency.DisposeAsync();
             await LeaveAsync(context);
         }
 
@@ -155,7 +147,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                         continue; // Another run may have changed the cluster since it was observed.
                     }
                     if (isFirst)
-                        await CheckFirstAsync(observed, context.Stop);
+                        await ForeignMoveCheck.RefuseAsync(_nodes, request.Desired.Name, observed, context.Stop);
                     isFirst = false;
                     _measured = null;
                     await ActAsync(context, observed, planned.Load, planned.Result);
@@ -176,7 +168,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
     }
 
-    /// <summary>Gives up atomic migrations that keep failing, unless the user has chosen the method.</summary>
+    /// <summary>Gives up atomic migrations that keep failing, unless the caller has chosen the method.</summary>
     /// <returns>A sentence to append to the last error; "" if the method stays.</returns>
     private string FallBackToWindows(MoveContext context)
     {
@@ -254,19 +246,6 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         return stranded.IsEmpty ? null : new RebalanceResult.Refused(stranded);
     }
 
-    /// <summary>Checks that are made once, before anything is changed.</summary>
-    private async Task CheckFirstAsync(ObservedCluster observed, CancellationToken cancellationToken)
-    {
-        var actual = ClusterFingerprint.Compute(observed);
-        if (_options.ExpectedFingerprint is { } expected && expected != actual)
-        {
-            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
-                $"Redis Cluster \"{request.Desired.Name}\"",
-                $"The masters, epochs or slots have changed since the plan was made ({actual}, not {expected})."));
-        }
-        await ForeignMoveCheck.RefuseAsync(_nodes, request.Desired.Name, observed, cancellationToken);
-    }
-
     private async Task ActAsync(
         MoveContext context, ObservedCluster observed, ClusterLoad load, RebalanceResult result)
     {
@@ -281,7 +260,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         var plan = ((RebalanceResult.Steps)result).Plan;
         _begun = new SlotTarget(plan.Target!.After);
         var stage = plan.FirstStage();
-        _options.Report?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
+        _options.Report?.Invoke(MoveFormatter.Plan(plan));
         context.Tally.Plan(plan.Slots, plan.Keys);
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
         await GuardedAsync(context, plan.KeepRole,

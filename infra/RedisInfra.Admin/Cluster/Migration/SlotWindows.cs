@@ -5,7 +5,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
 /// Chooses the number of slots in a window: as many as allowed, but no more than can be moved quickly, because commands
-/// with several keys may be refused while a slot is open. A gentle move accepts a longer time. Pure.
+/// with several keys may be refused while a slot is open. Pure.
 /// </summary>
 internal static class SlotWindows
 {

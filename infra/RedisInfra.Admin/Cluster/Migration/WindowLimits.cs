@@ -20,9 +20,8 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     private const int MaxMigrates = 64;
 
     /// <summary>The time for which one batch may block its source.</summary>
-    public TimeSpan Budget => options.Gentle
-        ? (options.Budget ?? TimeSpan.FromMilliseconds(MinBudgetMs)) / MoveOptions.GentleParts
-        : options.Budget ?? TimeSpan.FromMilliseconds(Math.Clamp(RoundTripMs / 4, MinBudgetMs, MaxBudgetMs));
+    public TimeSpan Budget =>
+        options.Budget ?? TimeSpan.FromMilliseconds(Math.Clamp(RoundTripMs / 4, MinBudgetMs, MaxBudgetMs));
 
     /// <summary>Most bytes in a batch, apart from its last key: more than a server sends within the budget.</summary>
     public double Bytes => Budget.TotalMilliseconds * 1_000_000;
@@ -33,8 +32,7 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     /// <summary>
     /// The maximum number of slots in a window. Their round trips must not keep the window open for more than 2 s.
     /// </summary>
-    public int Slots => (int)Math.Clamp(Migrates * MaxOpenMs / RoundTripMs,
-        1, options.MaxWindowSlots * (options.Gentle ? MoveOptions.GentleParts : DistanceFactor));
+    public int Slots => (int)Math.Clamp(Migrates * MaxOpenMs / RoundTripMs, 1, options.MaxWindowSlots * DistanceFactor);
 
     /// <summary>
     /// The maximum number of MIGRATEs in a batch. If the destination hangs, the source waits for one timeout after

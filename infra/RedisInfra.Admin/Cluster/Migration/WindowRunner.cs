@@ -58,9 +58,8 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
         var window = _masters.CreateWindow(move.From, move.To, [], bytesPerKey);
         while (slots.Count > 0 && !context.IsStopping)
         {
-            await context.PauseAsync();
-            var windowSlots = SlotWindows.Take(slots, load, destinationHasNoSlots ? 1 : pace.Limits.Slots,
-                pace.Pace.KeysPerSecond * pace.Pace.Share.Value);
+            var windowSlots = SlotWindows.Take(
+                slots, load, destinationHasNoSlots ? 1 : pace.Limits.Slots, pace.Pace.KeysPerSecond);
             await new WindowMover(context, _masters).RunAsync(window with { Slots = [.. windowSlots] }, pace);
             destinationHasNoSlots = false;
             _served[move.To.Name] = true;

@@ -157,7 +157,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             {
                 Departed = moves.Departed,
             };
-            var options = _options.Moves with { OnlyOpenSlots = true, ExpectedFingerprint = null };
+            var options = _options.Moves with { OnlyOpenSlots = true };
             await new Rebalancer(_nodes, allMembers, options).RunAsync(cancellationToken);
             return null;
         }
@@ -273,9 +273,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     private async Task MoveAsync(
         ObservedCluster observed, RemovalStep.MoveSlots step, CancellationToken cancellationToken)
     {
-        // The fingerprint was checked before the first step.
-        var options = _options.Moves with { ExpectedFingerprint = null };
-        var rebalancer = new Rebalancer(_nodes, RemovalForecast.Moves(observed, request), options);
+        var rebalancer = new Rebalancer(_nodes, RemovalForecast.Moves(observed, request), _options.Moves);
         try
         {
             _moves.AddRange((await rebalancer.RunAsync(cancellationToken)).Moves);

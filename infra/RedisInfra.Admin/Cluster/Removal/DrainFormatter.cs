@@ -73,7 +73,7 @@ public static class DrainFormatter
                 var first = Excerpt.Lines(steps.Items
                     .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step));
                 string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
-                    : [.. PlanText.Lines(plan.Moves, details: details)];
+                    : [.. PlanText.Lines(plan.Moves, details)];
                 // A preview's list of effects leaves out the indented lines.
                 return
                     [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];

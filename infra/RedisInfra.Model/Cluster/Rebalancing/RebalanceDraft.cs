@@ -49,7 +49,7 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ClusterLoad Load, Ow
         new() { Target = Target(), Fill = Fill, Warnings = [.. FillChecks.Warnings(this)] };
 
     public RebalancePlan ToPlan() => new(
-        Moves, FunctionChecks.Copies(this), ClusterFingerprint.Compute(Input.Observed), Method,
+        Moves, FunctionChecks.Copies(this), Method,
         [.. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
             .. FillChecks.Warnings(this), .. ShardChecks.Warnings(this)])
     {

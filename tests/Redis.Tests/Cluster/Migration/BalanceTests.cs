@@ -47,7 +47,7 @@ public sealed class BalanceTests(ITestOutputHelper output)
             output.WriteLine(string.Join('\n', PlanText.Lines(planned)));
             var plan = Assert.IsType<RebalanceResult.Steps>(planned).Plan;
 
-            await rebalancer.With(new MoveOptions(), plan.Target).RunAsync(cluster.Token);
+            await cluster.MoveAsync(request with { Target = plan.Target });
 
             var after = await MeasureAsync(cluster);
             var masters = (await cluster.AssertAtRestAsync()).Live.Take(request.Desired.Shards.Length).ToList();

@@ -87,10 +87,6 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task RunAsync_AnotherTopologyThanPlannedFor_IsRefused() =>
-        await RefusedAsync("RI3311", _cluster.Out, new MoveOptions { ExpectedFingerprint = "0123456789abcdef" });
-
-    [Fact]
     public async Task RunAsync_SomebodyElseMovesSlots_IsRefused()
     {
         var tag = await _cluster.UnusedTagAsync(_cluster.Master(0));
@@ -144,14 +140,13 @@ public sealed class RefusalTests : IAsyncLifetime
         Directory.Delete(folder, recursive: true);
     }
 
-    private async Task<string> RefusedAsync(
-        string code, RebalanceRequest request, MoveOptions? options = null, INodes? nodes = null)
+    private async Task<string> RefusedAsync(string code, RebalanceRequest request, INodes? nodes = null)
     {
         var before = ClusterFingerprint.Compute(await _cluster.ObserveAsync());
         var watch = new WatchedNodes(nodes ?? _cluster.Nodes);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => _cluster.MoveAsync(request, options, watch));
+            () => _cluster.MoveAsync(request, nodes: watch));
 
         Assert.Contains(refused.Diagnostics, diagnostic => diagnostic.Code == code);
         Assert.Equal(before, ClusterFingerprint.Compute(await _cluster.ObserveAsync()));

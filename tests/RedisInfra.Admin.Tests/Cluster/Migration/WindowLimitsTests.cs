@@ -21,12 +21,11 @@ public sealed class WindowLimitsTests
         });
 
     [Fact]
-    public void Budget_FarAway_GrowsUnlessTheUserHasChosen()
+    public void Budget_FarAway_GrowsUnlessItIsGiven()
     {
         Assert.Equal(1, Limits(new(), 0.2).Budget.TotalMilliseconds);
         Assert.Equal(10, Limits(new(), 40).Budget.TotalMilliseconds);
         Assert.Equal(2, Limits(new() { Budget = TimeSpan.FromMilliseconds(2) }, 40).Budget.TotalMilliseconds);
-        Assert.Equal(0.25, Limits(new() { Gentle = true }, 40).Budget.TotalMilliseconds);
     }
 
     private static WindowLimits Limits(MoveOptions options, double roundTripMs, int nodeTimeoutSeconds = 15) =>

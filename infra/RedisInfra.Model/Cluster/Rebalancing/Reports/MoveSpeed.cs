@@ -14,24 +14,8 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 public sealed record MoveSpeed(
     TimeSpan PerMove, TimeSpan PerSlot, long KeysPerSecond, long BytesPerSecond, int AtOnce)
 {
-    /// <summary>
-    /// A gentle migration works for a quarter of the time, in small steps. Its estimated speed is the normal speed
-    /// divided by this number.
-    /// </summary>
-    private const int GentleParts = 6;
-
     /// <summary>The speed of a method.</summary>
-    /// <param name="isGentle">Whether a move with SETSLOT and MIGRATE pauses after each batch of keys.</param>
-    public static MoveSpeed For(MigrationMethod method, bool isGentle = false) => method switch
-    {
-        MigrationMethod.Windows when isGentle => s_windows with
-        {
-            KeysPerSecond = s_windows.KeysPerSecond / GentleParts,
-            BytesPerSecond = s_windows.BytesPerSecond / GentleParts,
-        },
-        MigrationMethod.Windows => s_windows,
-        _ => s_atomic,
-    };
+    public static MoveSpeed For(MigrationMethod method) => method == MigrationMethod.Windows ? s_windows : s_atomic;
 
     private static readonly MoveSpeed s_windows = new(
         TimeSpan.FromMilliseconds(10), TimeSpan.FromMicroseconds(160), 100_000, 100_000_000, AtOnce: 2);

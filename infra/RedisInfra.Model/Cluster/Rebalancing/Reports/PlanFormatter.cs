@@ -6,7 +6,7 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
-/// <summary>The texts for a plan, common to all formats.</summary>
+/// <summary>The parts of the text of a plan.</summary>
 public static class PlanFormatter
 {
     /// <summary>The text for a result without moves.</summary>
@@ -39,9 +39,12 @@ public static class PlanFormatter
     }
 
     /// <summary>A plan on one line, with its time and method.</summary>
-    public static string Summary(RebalancePlan plan, MoveSpeed speed) =>
-        $"{Amount(plan.Slots, plan.Keys, plan.Bytes)}, in {Amounts.Count(plan.Moves.Length, "move")}, about "
-            + $"{Amounts.About(MoveEstimate.Duration(plan.Moves, speed))} ({MigrationMethods.Describe(plan.Method)})";
+    public static string Summary(RebalancePlan plan)
+    {
+        var duration = MoveEstimate.Duration(plan.Moves, MoveSpeed.For(plan.Method));
+        return $"{Amount(plan.Slots, plan.Keys, plan.Bytes)}, in {Amounts.Count(plan.Moves.Length, "move")}, about "
+            + $"{Amounts.About(duration)} ({MigrationMethods.Describe(plan.Method)})";
+    }
 
     /// <summary>The first ranges of a set, and the number of further ones.</summary>
     public static string Ranges(SlotSet slots, int maxRanges) =>

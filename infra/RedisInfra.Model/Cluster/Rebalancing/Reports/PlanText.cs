@@ -10,33 +10,30 @@ public static class PlanText
 
     /// <summary>The lines, the most important first.</summary>
     /// <param name="result">The result of planning.</param>
-    /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
     /// <param name="details">A clause that says where all moves can be seen, for a plan with many moves.</param>
-    public static ImmutableArray<string> Lines(
-        RebalanceResult result, bool isGentle = false, string details = "") => result switch
-        {
-            RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.For(plan.Method, isGentle), details),
-            RebalanceResult.Resume resume =>
-            [
-                "a stopped move left slots open; they are finished first, then the rest is planned",
-                .. Excerpt.Lines(OpenSlots(resume)).Select(line => $"  {line}"),
-                .. KeepRole(resume.KeepRole),
-            ],
-            RebalanceResult.NotReady wait => [$"no plan yet: {wait.Reason}"],
-            RebalanceResult.Refused refused =>
-            [
-                "refused, nothing is changed",
-                .. Excerpt.Merge(refused.Diagnostics).Select(refusal => $"  {refusal}"),
-            ],
-            RebalanceResult.Balanced balanced =>
-                [PlanFormatter.Balanced, .. Fill(balanced.Fill), .. Warnings(balanced.Warnings)],
-            _ => throw new InvalidOperationException($"bug in RedisInfra: {result.GetType().Name} has no words"),
-        };
+    public static ImmutableArray<string> Lines(RebalanceResult result, string details = "") => result switch
+    {
+        RebalanceResult.Steps { Plan: var plan } => Lines(plan, details),
+        RebalanceResult.Resume resume =>
+        [
+            "a stopped move left slots open; they are finished first, then the rest is planned",
+            .. Excerpt.Lines(OpenSlots(resume)).Select(line => $"  {line}"),
+            .. KeepRole(resume.KeepRole),
+        ],
+        RebalanceResult.NotReady wait => [$"no plan yet: {wait.Reason}"],
+        RebalanceResult.Refused refused =>
+        [
+            "refused, nothing is changed",
+            .. Excerpt.Merge(refused.Diagnostics).Select(refusal => $"  {refusal}"),
+        ],
+        RebalanceResult.Balanced balanced =>
+            [PlanFormatter.Balanced, .. Fill(balanced.Fill), .. Warnings(balanced.Warnings)],
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {result.GetType().Name} has no words"),
+    };
 
-    /// <summary>The lines for a plan, with the estimated time for a certain speed.</summary>
-    public static ImmutableArray<string> Lines(RebalancePlan plan, MoveSpeed speed, string details = "") =>
+    private static ImmutableArray<string> Lines(RebalancePlan plan, string details) =>
     [
-        PlanFormatter.Summary(plan, speed) + PlanFormatter.Relief(plan),
+        PlanFormatter.Summary(plan) + PlanFormatter.Relief(plan),
         .. Rows(plan, details).Select(row => $"  {row}"),
         .. Fill(plan.Fill),
         .. Excerpt.Lines(plan.FunctionCopies.Select(PlanFormatter.Functions)),

@@ -12,7 +12,7 @@ namespace RedisInfra.Admin.Tests.Cluster.Simulation.Processes;
 internal sealed class SimulatedProcess : INodes, IDisposable
 {
     private static readonly TaskCompletionSource<RespValue[]> s_never = new();
-    private readonly Dictionary<(string Member, bool Aside), SimulatedConnection> _connections = [];
+    private readonly Dictionary<string, SimulatedConnection> _connections = [];
     private readonly CancellationTokenSource _cancel = new();
     private long _opened;
 
@@ -73,13 +73,13 @@ internal sealed class SimulatedProcess : INodes, IDisposable
             return Task.FromResult<RespValue[]>([]);
         if (World.Find(member) is null)
             return Task.FromException<RespValue[]>(NoSuchHost(member));
-        if (options.Connection is { } number && _connections.GetValueOrDefault((member.Name, false)) is var same
+        if (options.Connection is { } number && _connections.GetValueOrDefault(member.Name) is var same
             && (same?.Number != number || !same.IsUsable))
         {
             return Task.FromException<RespValue[]>(new RedisConnectionException(
                 ConnectionFailure.Closed, $"the connection to {member.Name} was lost"));
         }
-        return ConnectionTo(member, options.UsesSecondConnection)
+        return ConnectionTo(member)
             .SendAsync(commands, options.Timeout ?? Access.CommandTimeout, cancellationToken);
     }
 
@@ -91,7 +91,7 @@ internal sealed class SimulatedProcess : INodes, IDisposable
             await s_never.Task;
         if (World.Find(member) is null)
             throw NoSuchHost(member);
-        var connection = ConnectionTo(member, aside: false);
+        var connection = ConnectionTo(member);
         if (connection.Name.Length == 0)
         {
             await connection.SendAsync([Naming(name)], Access.CommandTimeout, cancellationToken);
@@ -104,7 +104,7 @@ internal sealed class SimulatedProcess : INodes, IDisposable
     {
         if (!IsAlive)
             await s_never.Task;
-        if (!_connections.TryGetValue((member.Name, false), out var connection) || connection.Name != name)
+        if (!_connections.TryGetValue(member.Name, out var connection) || connection.Name != name)
             return;
         connection.Name = "";
         if (connection.IsUsable)
@@ -116,11 +116,10 @@ internal sealed class SimulatedProcess : INodes, IDisposable
 
     public void Dispose() => _cancel.Dispose();
 
-    private SimulatedConnection ConnectionTo(Member member, bool aside)
+    private SimulatedConnection ConnectionTo(Member member)
     {
-        var key = (member.Name, aside);
-        if (!_connections.TryGetValue(key, out var connection) || !connection.IsUsable)
-            _connections[key] = connection = new SimulatedConnection(this, World.Find(member)!, ++_opened);
+        if (!_connections.TryGetValue(member.Name, out var connection) || !connection.IsUsable)
+            _connections[member.Name] = connection = new SimulatedConnection(this, World.Find(member)!, ++_opened);
         return connection;
     }
 

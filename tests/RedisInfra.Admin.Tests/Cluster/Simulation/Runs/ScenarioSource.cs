@@ -107,7 +107,6 @@ internal sealed class ScenarioSource(SeededRandom random)
             {
                 MaxWindowSlots = random.Pick([1, 4, 16, 64, 128]),
                 MaxSources = random.Between(1, 3),
-                Gentle = random.OneIn(5),
                 SettlePoll = TimeSpan.FromMilliseconds(50),
                 StallTimeout = TimeSpan.FromSeconds(random.Pick([20, 60, 120])),
             },

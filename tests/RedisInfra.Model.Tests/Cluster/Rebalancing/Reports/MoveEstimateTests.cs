@@ -36,16 +36,14 @@ public sealed class MoveEstimateTests
     [Theory]
     [InlineData(MigrationMethod.RedisImport)]
     [InlineData(MigrationMethod.ValkeyMigrateSlots)]
-    public void Speed_AtomicMigration_IsFasterThanWindowsAndThoseThanGentleOnes(MigrationMethod method)
+    public void Speed_AtomicMigration_IsFasterThanWindows(MigrationMethod method)
     {
         SlotMove[] moves = [Move("a", "d", 4096, 250_000, 25_000_000)];
 
         var atomic = MoveEstimate.Duration(moves, MoveSpeed.For(method));
         var windows = MoveEstimate.Duration(moves, MoveSpeed.For(MigrationMethod.Windows));
-        var gentle = MoveEstimate.Duration(moves, MoveSpeed.For(MigrationMethod.Windows, isGentle: true));
 
         Assert.True(atomic < windows, $"{atomic} {windows}");
-        Assert.True(windows < gentle, $"{windows} {gentle}");
     }
 
     private static SlotMove Move(string from, string to, int slots, long keys = 0, long bytes = 0) => new(

@@ -76,7 +76,7 @@ public sealed class PlanReportTests
         var moves = Enumerable.Range(0, 108).Select(i => new SlotMove(
             Member($"a-{i}", i), receiver, SlotSet.Parse($"{i}"), i, 10 * i, "it has too many"));
         var plan = new RebalanceResult.Steps(
-            new RebalancePlan([.. moves], [], "0123456789abcdef", MigrationMethod.Windows, []));
+            new RebalancePlan([.. moves], [], MigrationMethod.Windows, []));
 
         var lines = PlanText.Lines(plan, details: "see the file");
 
@@ -93,7 +93,7 @@ public sealed class PlanReportTests
                 new SlotMove(a, d, SlotSet.Parse("0-2046"), 20_470, 2_047_000, "a-0 has too many"),
                 new SlotMove(b, d, SlotSet.Parse("7000"), 10, 1000, "b-0 has too many"),
             ],
-            [new FunctionCopy(a, d)], "0123456789abcdef", MigrationMethod.Windows,
+            [new FunctionCopy(a, d)], MigrationMethod.Windows,
             [Finding("RI9999") with { Severity = Severity.Warning }])
         {
             KeepRole = [b],
