@@ -141,6 +141,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             steps.Add($"{others} join");
         if (observed.Live.Any(view => observed.Live.Any(view.HasLost)))
             steps.Add("members know others by old addresses and are introduced again");
+        var returns = StrayReplicas.Returns(observed).Where(step => Contains(desired.Members, step.Member))
+            .Select(step => $"{step.Member.Name} returns to its shard as a replica of {step.Master.Name}").ToList();
+        if (returns.Count > 0)
+            steps.Add(Amounts.Clauses(returns));
         return string.Join("; ", steps);
     }
 

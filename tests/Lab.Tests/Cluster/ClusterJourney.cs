@@ -86,13 +86,14 @@ public sealed class ClusterJourney(Journey.State state) : Journey(state)
         (await Project.UpAsync()).Succeeded().Says("1 slot", "orders-service created");
 
         (await Project.RunAsync("preview", "--refresh", "--fail-on", "drift")).Refused(
-            "RI6051", "drift: orders: RI4645", "drift: orders: RI3030", $"is in shard 2 but replicates {edited}");
+            "RI6051", "drift: orders: RI4645");
+        var home = await Project.RedisAsync(deserted, "CLUSTER MYID");
+        Assert.Contains($"myself,slave {home}", await Project.RedisAsync(stray, "CLUSTER NODES"));
         Assert.DoesNotContain("intruder", await Project.RedisAsync(edited, "ACL USERS"));
         Assert.Equal(await ReadSettingAsync(deserted, "timeout"), await ReadSettingAsync(edited, "timeout"));
         Assert.Equal(pods, await Project.PodStartsAsync());
 
         await Project.RedisAsync(edited, $"CONFIG SET maxmemory {maxMemory}");
-        await Project.RedisAsync(stray, $"CLUSTER REPLICATE {await Project.RedisAsync(deserted, "CLUSTER MYID")}");
         await Cluster.IsWholeAsync(Poll.Healing);
         await Cluster.HasKeysAsync();
     }

@@ -39,6 +39,27 @@ public sealed partial class ScaleTests
         await AssertEvenAsync(3, members: 3);
     }
 
+    [Fact]
+    public async Task NumberedMembers_RolledBackAfterAReplicaHasChangedItsShard_EachMasterHasAReplicaAgain()
+    {
+        var state = await UpNumberedAsync(null, 3, 2);
+        await FillAsync();
+        _engine.OnProgress = line =>
+        {
+            if (line.Contains(" follows ", StringComparison.Ordinal))
+                _engineGone.Cancel();
+        };
+        await Assert.ThrowsAnyAsync<Exception>(() => UpNumberedAsync(state, 3, 1));
+        _provider = Provider(CancellationToken.None);
+
+        Assert.True(await IsDriftAsync(state));
+        var (_, preview) = await PreviewAsync(state, state);
+        await UpNumberedAsync(state, 3, 2);
+
+        Assert.Contains("cache-1 returns to its shard as a replica of cache-0", preview);
+        await AssertReplicasAsync(3, members: 2);
+    }
+
     private async Task<NodeView.Live> ViewAsync(string name)
     {
         await using var nodes = _servers.Connect();
