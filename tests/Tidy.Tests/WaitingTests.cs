@@ -17,15 +17,14 @@ public class WaitingTests
         "Admin/Top/LoadMeter", "Agent/Servers/LocalServer", "Admin/Takeover/TakeoverRollback",
 
         // Throttling.
-        "Admin/Cluster/Migration/LatencyWatch", "Admin/Cluster/Migration/MoveContext",
-        "Agent/Twemproxy/MasterSwitches",
+        "Admin/Cluster/Migration/MoveContext", "Agent/Twemproxy/MasterSwitches",
 
         // A pause between retries, whose number is limited.
         "Admin/Cluster/Migration/Rebalancer", "Kubernetes/Api/KubeClient.Watch", "Kubernetes/Api/RetryPolicy",
 
         // The beat of a loop that runs as long as other work does.
         "Admin/Cluster/Migration/ProgressWatchdog", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
-        "Cli/Cluster/Moving/PauseSwitch", "Kubernetes/Backups/BackupJob", "Provider/EngineWatch",
+        "Kubernetes/Backups/BackupJob", "Provider/EngineWatch",
         "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatch", "Agent/Servers/StuckClientCloser",
 
         // A task races against a timer.
