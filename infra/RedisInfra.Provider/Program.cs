@@ -5,7 +5,7 @@ using RedisInfra.Provider.Shared;
 using var stop = new CancellationTokenSource();
 // A killed engine leaves its providers running, so this provider watches the engine and stops itself at a consistent
 // point.
-await using var watch = EngineWatch.Start(args, stop, TimeProvider.System);
+await using var watch = EngineWatcher.Start(args, stop, TimeProvider.System);
 var environment = ProviderEnvironment.System(stop.Token);
 await Pulumi.Experimental.Provider.Provider.Serve(
     args, PackageRelease.Version, engine => new RedisInfraProvider(engine, environment), stop.Token);

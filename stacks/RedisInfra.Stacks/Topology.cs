@@ -16,7 +16,7 @@ internal sealed record Topology(
     public static IReadOnlyList<Topology> All { get; } =
     [
         Create<RedisClusterArgs>(
-            "cluster", RedisClusterValidation.Check,
+            "cluster", RedisClusterRules.Check,
             (name, args, options) =>
             {
                 var cluster = new RedisCluster(name, args, options);
@@ -30,7 +30,7 @@ internal sealed record Topology(
                 ];
             }),
         Create<TwemproxyPoolArgs>(
-            "twemproxy", TwemproxyValidation.Check,
+            "twemproxy", TwemproxyPoolRules.Check,
             (name, args, options) =>
             {
                 var proxies = new TwemproxyPool(name, args, options);
@@ -40,7 +40,7 @@ internal sealed record Topology(
                     KnownCa(args.Tls, proxies.CaCertificate)));
             }),
         Create<RedisStandaloneArgs>(
-            "standalone", RedisStandaloneValidation.Check,
+            "standalone", RedisStandaloneRules.Check,
             (name, args, options) =>
             {
                 var server = new RedisStandalone(name, args, options);
@@ -48,7 +48,7 @@ internal sealed record Topology(
                     name, server.Endpoint, server.ConnectionString, KnownCa(args.Tls, server.CaCertificate))];
             }),
         Create<RedisSentinelArgs>(
-            "sentinel", RedisSentinelValidation.Check,
+            "sentinel", RedisSentinelRules.Check,
             (name, args, options) =>
             {
                 var set = new RedisSentinel(name, args, options);
@@ -61,7 +61,7 @@ internal sealed record Topology(
                 ];
             }),
         Create<ZookeeperEnsembleArgs>(
-            "zookeeper", ZookeeperValidation.Check,
+            "zookeeper", ZookeeperRules.Check,
             (name, args, options) =>
             {
                 var ensemble = new ZookeeperEnsemble(name, args, options);

@@ -24,8 +24,8 @@ public class WaitingTests
 
         // The beat of a loop that runs as long as other work does.
         "Admin/Cluster/Migration/ProgressWatchdog", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
-        "Kubernetes/Backups/BackupJob", "Provider/EngineWatch",
-        "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatch", "Agent/Servers/StuckClientCloser",
+        "Kubernetes/Backups/BackupJob", "Provider/EngineWatcher",
+        "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatcher", "Agent/Servers/StuckClientCloser",
 
         // A task races against a timer.
         "Admin/Takeover/TakeoverSwitch", "Agent/Sentinel/SetPeer", "Cli.Common/Child",

@@ -25,8 +25,8 @@ public sealed class RedisCluster : RedisComponent
         : base(Token, name, args, options)
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(RedisClusterValidation.Check(name, args), args, options);
-        this.Warn(RedisClusterValidation.Warn(name, args));
+        var target = this.Accept(RedisClusterRules.Check(name, args), args, options);
+        this.Warn(RedisClusterRules.Warn(name, args));
         var scope = new ClusterScope(args, target);
 
         ClusterPreflight.Declare(scope, options);
@@ -46,11 +46,11 @@ public sealed class RedisCluster : RedisComponent
         backups?.DeclareCronJobs();
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
         var monitored = MonitoringSpec.Members(scope, args, pods, masters: args.Shards, isCluster: true);
-        MonitoringWatch.Declare(scope, args.Monitoring, monitored, members.Rollout);
+        MonitoringResources.Declare(scope, args.Monitoring, monitored, members.Rollout);
 
         SetOutputs(scope, users, external, lastStep);
         takeover.DeclareAliases();
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

@@ -29,7 +29,7 @@ internal sealed record MonitoringSpec(
         var monitored = new MonitoredServers(
             pods.Count, masters, isCluster, IsPersistent: !server.Args.Persistence.IsNone);
         return Servers(scope.Name, monitored, Exporter.Route(scope, pods, scope.Domain))
-            .WithVolumes(MonitoringWatch.DataPvcs(server.Args.Storage, pods));
+            .WithVolumes(MonitoringResources.DataPvcs(server.Args.Storage, pods));
     }
 
     /// <summary>Adds the metrics and alerts of other pods of the same component.</summary>

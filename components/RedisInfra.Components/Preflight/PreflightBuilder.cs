@@ -75,7 +75,7 @@ internal sealed class PreflightBuilder
         _scope.Inventory.Redundancy = new(_scope.Name, tolerance, [.. _groups]) { SpreadsMasters = SpreadsMasters };
         if (_groups.Any(group => group.HasReplicas))
             Needs.Scheduling = ToNeed("pods", count: 1, _scope.Args.Pod, new(TopologyKey: "", IsEven: false));
-        ClusterChecks.DeclareFirst(_scope, Needs, Nfs, _options);
+        PreflightResources.DeclareFirst(_scope, Needs, Nfs, _options);
     }
 
     /// <summary>Adds pods that stand in for each other, so that their placement is judged.</summary>

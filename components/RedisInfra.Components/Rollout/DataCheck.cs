@@ -52,7 +52,7 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
             Kind = first.Kind,
             Members = [.. sets.SelectMany(set => set.Pods)],
             Volumes = values.Item2,
-            FoldersSecret = values.Item2.All(volume => volume.IsEphemeral) ? null : first.Guard.SecretName,
+            FoldersSecret = values.Item2.All(volume => volume.IsEphemeral) ? null : first.Ownership.SecretName,
             Persists = first.Persists,
             HasReplicas = first.HasReplicas,
         });

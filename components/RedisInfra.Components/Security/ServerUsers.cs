@@ -32,13 +32,13 @@ internal sealed record ServerUsers(RedisAuth Auth, IReadOnlyList<AclUser> Users)
     }
 
     /// <summary>The commands that each user may run. This has no passwords and no keys, so it isn't secret.</summary>
-    public static Output<Dictionary<string, CommandRules>> DescribePermissions(RedisComponentArgs args)
+    public static Output<Dictionary<string, CommandPermissions>> DescribePermissions(RedisComponentArgs args)
     {
         string[] ofDefault = args.HasDefaultUser ? [AclUser.Default] : [];
         var users = args.Users.Select(user => user.Name).Union(ofDefault)
             .Select(name => AclUser.DeclaredRules(args, name).Apply(rules => (Name: name, Rules: rules)));
         var permissions = Output.All(users)
-            .Apply(known => known.ToDictionary(user => user.Name, user => CommandRules.Parse(user.Rules)));
+            .Apply(known => known.ToDictionary(user => user.Name, user => CommandPermissions.Parse(user.Rules)));
         return Output.Unsecret(permissions);
     }
 }

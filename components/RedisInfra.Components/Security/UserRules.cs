@@ -47,7 +47,7 @@ internal static class UserRules
         {
             violations.Check(user.Rules, rules =>
             {
-                if (CommandRules.Parse(rules).AllowsWritesWithoutTransactions)
+                if (CommandPermissions.Parse(rules).AllowsWritesWithoutTransactions)
                     violations.Add(ArgumentErrors.NoTransactions, $"{field}[\"{user.Name}\"].Rules");
             });
         }

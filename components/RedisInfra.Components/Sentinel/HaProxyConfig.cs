@@ -6,7 +6,7 @@ using RedisInfra.Contract.Sentinel;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Creates the configuration of HAProxy. It asks the agents of the members with a <see cref="ProxyCheck"/>, and
+/// Creates the configuration of HAProxy. It asks the agents of the members with a <see cref="ProxyRequest"/>, and
 /// remembers the master of the latest term. It only closes connections when there is a later term, or when that member
 /// is no longer a master. A failed check alone closes nothing. HAProxy has no password, and TLS ends at the members.
 /// </summary>
@@ -15,8 +15,8 @@ internal static class HaProxyConfig
     /// <summary>The scripts of a proxy's pod, by file name.</summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Sentinel/scripts/proxy");
 
-    /// <summary>For how long an answer counts. The next answer is due after <see cref="ProxyCheck.Hold"/>.</summary>
-    private static int HeardSeconds => (int)ProxyCheck.Hold.TotalSeconds + 1;
+    /// <summary>For how long an answer counts. The next answer is due after <see cref="ProxyRequest.Hold"/>.</summary>
+    private static int HeardSeconds => (int)ProxyRequest.Hold.TotalSeconds + 1;
 
     /// <summary>The conditions for the master.</summary>
     private static string MasterAcls => $"""
@@ -135,7 +135,7 @@ internal static class HaProxyConfig
             timeout connect 2s
             timeout client 24h
             timeout server 24h
-            timeout check {{(int)ProxyCheck.Hold.TotalSeconds + 2}}s
+            timeout check {{(int)ProxyRequest.Hold.TotalSeconds + 2}}s
             default-server inter 100ms fall 2 rise 1 resolvers kubernetes resolve-prefer ipv4 init-addr none
 
         frontend live
@@ -164,27 +164,27 @@ internal static class HaProxyConfig
         backend terms
             no log
             option httpchk
-            http-check send meth GET uri-lf /{ProxyCheck.Master}/%[srv_name].{domain}/%[var(proc.term)]
-            http-check expect status {ProxyCheck.Yes},{ProxyCheck.StillMaster}
+            http-check send meth GET uri-lf /{ProxyRequest.Master}/%[srv_name].{domain}/%[var(proc.term)]
+            http-check expect status {ProxyRequest.Yes},{ProxyRequest.StillMaster}
             http-check set-var(proc.master_at) date
-            http-check expect status {ProxyCheck.Yes}
-            http-check set-var(proc.term) res.hdr_val({ProxyCheck.TermHeader})
+            http-check expect status {ProxyRequest.Yes}
+            http-check set-var(proc.term) res.hdr_val({ProxyRequest.TermHeader})
             http-check set-var(proc.master) srv_id
         {Servers(pods, domain, PodLayout.ProbePort, _ => " check")}
 
         # Passes for replicas with a link. A master that has become a replica is forgotten, and may return in its term.
         backend links
             option httpchk
-            http-check send meth GET uri-lf /{ProxyCheck.Replica}/%[srv_name].{domain}/%[var(proc.term)]
-            http-check expect status {ProxyCheck.Yes},{ProxyCheck.Stale},{ProxyCheck.Unfit}
+            http-check send meth GET uri-lf /{ProxyRequest.Replica}/%[srv_name].{domain}/%[var(proc.term)]
+            http-check expect status {ProxyRequest.Yes},{ProxyRequest.Stale},{ProxyRequest.Unfit}
             http-check set-var(check.led) srv_id,sub(proc.master),not
             http-check set-var(proc.term) var(proc.term),sub(check.led)
             http-check set-var(proc.master) var(check.led),not,mul(proc.master)
             http-check set-var(proc.stale) srv_id,sub(proc.stale),bool,mul(proc.stale)
-            http-check expect status {ProxyCheck.Yes},{ProxyCheck.Stale}
+            http-check expect status {ProxyRequest.Yes},{ProxyRequest.Stale}
             http-check set-var(proc.stale) srv_id
             http-check set-var(proc.stale_at) date
-            http-check expect status {ProxyCheck.Yes}
+            http-check expect status {ProxyRequest.Yes}
         {Servers(pods, domain, PodLayout.ProbePort, _ => " check")}
 
         """;

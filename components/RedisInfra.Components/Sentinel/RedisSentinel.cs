@@ -26,8 +26,8 @@ public sealed class RedisSentinel : RedisComponent
         : base(Token, name, args, options)
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
-        this.Warn(RedisSentinelValidation.Warn(name, args));
+        var target = this.Accept(RedisSentinelRules.Check(name, args), args, options);
+        this.Warn(RedisSentinelRules.Warn(name, args));
         var scope = new RedisSentinelScope(args, target);
 
         RedisSentinelPreflight.Declare(scope, options);
@@ -55,7 +55,7 @@ public sealed class RedisSentinel : RedisComponent
         takeover.DeclareAliases();
         if (scope.Args.Proxy is not null)
             Rollout.DeclareForProxies(scope, scope.ProxySelector);
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

@@ -10,7 +10,7 @@ internal static class SentinelMonitoring
         var watched = members.And(Sentinels(scope));
         if (scope.Args.Proxy is not null)
             watched = watched.WithAlert(ns => KubernetesAlerts.Proxies(ns, scope.ProxyName));
-        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched, topology);
+        MonitoringResources.Declare(scope, scope.Args.Monitoring, watched, topology);
     }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)

@@ -24,8 +24,8 @@ public sealed class RedisStandalone : RedisComponent
         : base(Token, name, args, options)
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(RedisStandaloneValidation.Check(name, args), args, options);
-        this.Warn(RedisStandaloneValidation.Warn(name, args));
+        var target = this.Accept(RedisStandaloneRules.Check(name, args), args, options);
+        this.Warn(RedisStandaloneRules.Warn(name, args));
         var scope = new RedisStandaloneScope(args, target);
         var dataLoss = DataLoss.Describe(args.Server.Storage, args.Server.Persistence);
         Log.Info($"{scope.Subject}: {dataLoss}.", this);
@@ -50,7 +50,7 @@ public sealed class RedisStandalone : RedisComponent
         var bindings = ServiceBinding.Create(users, scope.Name, scope.Credentials.Port);
         Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
         takeover.DeclareAliases();
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 
@@ -69,6 +69,6 @@ public sealed class RedisStandalone : RedisComponent
             Members: 1, Masters: 1, IsCluster: false, IsPersistent: !scope.Args.Server.Persistence.IsNone);
         string[] pvcs = scope.Args.Server.Storage is RedisStorage.Claims ? [scope.PvcName] : [];
         var watched = MonitoringSpec.Servers(scope.Name, monitored, Exporter.Route(scope, scope.Host));
-        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched.WithVolumes(pvcs), server);
+        MonitoringResources.Declare(scope, scope.Args.Monitoring, watched.WithVolumes(pvcs), server);
     }
 }

@@ -74,8 +74,10 @@ internal static class RedisStandaloneWorkloads
         var args = scope.Args;
         // Every pod of a Deployment is the same member. A second pod of a StatefulSet is another member, and owns no
         // folder.
-        var guard = scope.IsStatefulSet ? new FolderGuard(scope.Name) : new FolderGuard(scope.Name, scope.Folder);
-        var pod = AgentPod.ForRedis(scope, args) with { Guard = guard };
+        var ownership = scope.IsStatefulSet
+            ? new FolderOwnership(scope.Name)
+            : new FolderOwnership(scope.Name, scope.Folder);
+        var pod = AgentPod.ForRedis(scope, args) with { Ownership = ownership };
         var placement = scope.PlacementOf(scope.PodSelector) with { TopologyKey = null };
         var server = ServerContainer.Create(args, pod.Resources, data);
         var spec = pod.Spec(args.GraceSeconds, placement, config, server, data);

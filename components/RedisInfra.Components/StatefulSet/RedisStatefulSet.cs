@@ -27,8 +27,8 @@ public sealed class RedisStatefulSet : ComponentResource
         : base(Token, name, args, TransformGuard.AddTo(options))
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(RedisStatefulSetValidation.Check(name, args), args, options);
-        this.Warn(RedisStatefulSetValidation.Warn(name, args));
+        var target = this.Accept(RedisStatefulSetRules.Check(name, args), args, options);
+        this.Warn(RedisStatefulSetRules.Warn(name, args));
         var scope = new RedisStatefulSetScope(args, target);
         var layout = scope.Layout;
 
@@ -45,10 +45,10 @@ public sealed class RedisStatefulSet : ComponentResource
         Workload = ShardWorkload.Declare(scope, layout, drain, neededByPods: [names, account]);
         var topology = ShardActions.DeclareTopology(scope, layout, scope.Spec, drain, [Workload.Rollout], Workload.Set);
         var watched = MonitoringSpec.Members(scope, args, layout.Pods, masters: layout.Pods.Count, isCluster: false);
-        MonitoringWatch.Declare(scope, args.Monitoring, watched, topology);
+        MonitoringResources.Declare(scope, args.Monitoring, watched, topology);
 
         SetOutputs(scope, users.Auth, topology);
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

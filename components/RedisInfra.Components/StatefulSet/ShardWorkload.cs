@@ -33,7 +33,7 @@ internal sealed record ShardWorkload(ServerSet Set, Rollout Rollout)
     private static ServerSet Describe(RedisScope scope, ShardLayout layout, VersionedConfig config)
     {
         var (server, selector, data) = (layout.Server, layout.Selector, layout.Data);
-        var pod = AgentPod.ForRedis(scope, server) with { Guard = new FolderGuard(layout.WorkloadName) };
+        var pod = AgentPod.ForRedis(scope, server) with { Ownership = new FolderOwnership(layout.WorkloadName) };
         var container = ServerContainer.Create(scope.Args, pod.Resources, data);
         var spec = pod.Spec(ShardLayout.GraceSeconds, scope.PlacementOf(selector), config, container, data);
         spec.Volumes.Add(scope.Credentials.For(server).VolumeForServer(SystemUser.Admin));
@@ -41,7 +41,7 @@ internal sealed record ShardWorkload(ServerSet Set, Rollout Rollout)
         return new ServerSet(scope, server.PoolName ?? "servers", layout.WorkloadName, selector, layout.Pods, template)
         {
             Group = layout.Group,
-            Guard = pod.Guard,
+            Ownership = pod.Ownership,
             Volumes = [data],
             Persists = !server.Args.Persistence.IsNone,
         };

@@ -26,7 +26,8 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
     /// <param name="folders">The names of the servers' folders.</param>
     /// <param name="resources">The memory and CPU of the servers.</param>
     /// <param name="pool">
-    /// For a pool: the first part of the names of its pods, and the <see cref="FolderGuard.Group"/> of each workload.
+    /// For a pool: the first part of the names of its pods, and the <see cref="FolderOwnership.Group"/> of each
+    /// workload.
     /// </param>
     /// <param name="key">The storage, as one of the <see cref="ImmutableKeys"/>.</param>
     public void AddStorage(
@@ -39,7 +40,7 @@ internal sealed class NfsCheckBuilder(ComponentScope scope, PreflightArgs needs)
         Add($"{prefix}Storage", nfs, folders);
         _resources ??= resources;
         var (name, groups) = pool ?? (scope.Name, [scope.Name]);
-        var use = new NfsUse(key, $"{name}-", [.. groups.Select(group => new FolderGuard(group).SecretName)]);
+        var use = new NfsUse(key, $"{name}-", [.. groups.Select(group => new FolderOwnership(group).SecretName)]);
         needs.Nfs ??= new();
         needs.Nfs.Add(SpecJson.Write(use));
     }

@@ -16,7 +16,7 @@ internal static class ProxyMonitoring
         var watched = Proxies(scope);
         if (ringsWithoutReplicas.Count > 0)
             watched = Shards(scope, ringsWithoutReplicas).And(watched);
-        MonitoringWatch.Declare(scope, scope.Args.Monitoring, watched, proxies);
+        MonitoringResources.Declare(scope, scope.Args.Monitoring, watched, proxies);
     }
 
     private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)
@@ -24,7 +24,7 @@ internal static class ProxyMonitoring
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
         var isPersistent = rings.Any(ring => !ring.Args.Server.Persistence.IsNone);
         var pvcs = rings.SelectMany(
-            ring => MonitoringWatch.DataPvcs(ring.Args.Server.Storage, ring.Shards.Select(shard => shard.Pod)));
+            ring => MonitoringResources.DataPvcs(ring.Args.Server.Storage, ring.Shards.Select(shard => shard.Pod)));
         return MonitoringSpec.Servers(
             scope.Name, new MonitoredServers(pods.Count, Masters: pods.Count, IsCluster: false, isPersistent),
             Exporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);

@@ -30,8 +30,8 @@ public sealed class TwemproxyDeployment : RedisComponent
     {
         args = Inputs.Copy(args);
         args.Ring = Inputs.Copy(args.Ring);
-        var target = this.Accept(TwemproxyDeploymentValidation.Check(name, args), args, options);
-        this.Warn(TwemproxyDeploymentValidation.Warn(name, args));
+        var target = this.Accept(TwemproxyDeploymentRules.Check(name, args), args, options);
+        this.Warn(TwemproxyDeploymentRules.Warn(name, args));
         var scope = new TwemproxyDeploymentScope(args, target);
 
         TwemproxyPreflight.Declare(scope, options);
@@ -50,7 +50,7 @@ public sealed class TwemproxyDeployment : RedisComponent
         Publish(scope, auth, [binding], ProxyOption, Service);
         StatsEndpoint = scope.StatsEndpointIn(Namespace);
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

@@ -37,7 +37,7 @@ internal sealed class TwemproxyDeploymentScope(TwemproxyDeploymentArgs declared,
     private ProxyRingSpec SpecOf(ImmutableDictionary<string, string> servers)
     {
         var sorted = servers.OrderBy(server => server.Key, StringComparer.Ordinal)
-            .Select(server => TwemproxyDeploymentValidation.Parse(server.Key, server.Value)!);
+            .Select(server => TwemproxyDeploymentRules.Parse(server.Key, server.Value)!);
         var ring = declared.Ring;
         var (hash, distribution) = (NutcrackerNames.ToModel(ring.Hash), NutcrackerNames.ToModel(ring.Distribution));
         return new ProxyRingSpec(Name, [.. sorted], hash, distribution) { HashTag = ring.HashTag };

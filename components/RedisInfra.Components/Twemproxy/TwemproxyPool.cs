@@ -25,8 +25,8 @@ public sealed class TwemproxyPool : RedisComponent
         : base(Token, name, args, options)
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
-        this.Warn(TwemproxyValidation.Warn(name, args));
+        var target = this.Accept(TwemproxyPoolRules.Check(name, args), args, options);
+        this.Warn(TwemproxyPoolRules.Warn(name, args));
         var scope = new TwemproxyScope(args, target);
 
         TwemproxyPreflight.Declare(scope, options);
@@ -53,7 +53,7 @@ public sealed class TwemproxyPool : RedisComponent
         SetOutputs(scope, auth, lastStep);
         takeover.DeclareAliases();
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

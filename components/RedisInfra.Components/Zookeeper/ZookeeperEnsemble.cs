@@ -25,8 +25,8 @@ public sealed class ZookeeperEnsemble : ComponentResource
         : base(Token, name, args, TransformGuard.AddTo(options))
     {
         args = Inputs.Copy(args);
-        var target = this.Accept(ZookeeperValidation.Check(name, args), args, options);
-        this.Warn(ZookeeperValidation.Warn(name, args));
+        var target = this.Accept(ZookeeperRules.Check(name, args), args, options);
+        this.Warn(ZookeeperRules.Warn(name, args));
         var scope = new ZookeeperScope(args, target);
 
         ZookeeperPreflight.Declare(scope, options);
@@ -44,7 +44,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         ZookeeperServices.DeclareMonitoring(scope, topology);
 
         SetOutputs(scope, tls, service);
-        ClusterChecks.DeclareLast(scope);
+        PreflightResources.DeclareLast(scope);
         RegisterOutputs();
     }
 

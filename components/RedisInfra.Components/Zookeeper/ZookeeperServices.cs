@@ -55,7 +55,7 @@ internal static class ZookeeperServices
     public static void DeclareMonitoring(ZookeeperScope scope, Topology topology)
     {
         if (scope.Args.Monitoring is { } args)
-            MonitoringWatch.Declare(scope, args, CreateMonitoringSpec(scope), topology);
+            MonitoringResources.Declare(scope, args, CreateMonitoringSpec(scope), topology);
         else if (scope.Args.Metrics)
             new NetworkPolicies(scope).WarnOfClosedMetrics();
     }

@@ -14,7 +14,7 @@ namespace RedisInfra.Agent.Cluster;
 
 /// <summary>
 /// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
-/// While all is well, only the <see cref="LagWatch"/> and the <see cref="SpreadCoordinator"/> query other members.
+/// While all is well, only the <see cref="LagWatcher"/> and the <see cref="SpreadCoordinator"/> query other members.
 /// </summary>
 internal sealed class ClusterMemberSupervisor : ServerSupervisor
 {
@@ -35,12 +35,12 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterPeers _peers;
     private readonly ClusterActions _actions;
     private readonly RoleReporter _roles;
-    private readonly ClusterRoleWatch _watch;
+    private readonly ClusterRoleWatcher _roleWatcher;
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
     private readonly RetiringMember _retiring;
     private readonly NewMemberJoiner _joiner;
-    private readonly CopyWatcher _copy;
+    private readonly CopyGuard _copy;
     private readonly ElectionGuard _elections;
     private readonly ServerFence _fence;
     private State _state;
@@ -54,14 +54,14 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _peers = new ClusterPeers(Files);
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
         _roles = new RoleReporter(Files, Server);
-        _watch = new ClusterRoleWatch(Files, Server, _peers);
+        _roleWatcher = new ClusterRoleWatcher(Files, Server, _peers);
         _responder = new ClusterResponder(
-            Files, Server, _roles, _watch, () => _state.StatusWithoutServer,
+            Files, Server, _roles, _roleWatcher, () => _state.StatusWithoutServer,
             switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions, Lag);
         _retiring = new RetiringMember(pod, Server);
         _joiner = new NewMemberJoiner(Files, Server, _peers);
-        _copy = new CopyWatcher(Files, Server, _peers);
+        _copy = new CopyGuard(Files, Server, _peers);
         _elections = new ElectionGuard(Files, Server);
         _fence = new ServerFence(Files, Server);
     }
@@ -288,7 +288,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError, isRetired: await _retiring.ReviewAsync());
         if (!replies[2].IsError)
         {
-            await _watch.StepAsync(info);
+            await _roleWatcher.StepAsync(info);
             await _joiner.StepAsync(info);
         }
 

@@ -14,12 +14,12 @@ namespace RedisInfra.Agent.Cluster;
 /// <param name="files">The files of this pod's server.</param>
 /// <param name="server">This pod's server.</param>
 /// <param name="roles">Answers the agent that spreads the masters.</param>
-/// <param name="watch">Is told of each order.</param>
+/// <param name="roleWatcher">Is told of each order.</param>
 /// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
 /// <param name="switchOver">Makes a switchover to the replica with this node ID, for this cause.</param>
 /// <param name="wake">Called when an order has taken effect, so that clients are told at once.</param>
 internal sealed class ClusterResponder(
-    ServerFiles files, LocalServer server, RoleReporter roles, ClusterRoleWatch watch,
+    ServerFiles files, LocalServer server, RoleReporter roles, ClusterRoleWatcher roleWatcher,
     Func<ClusterMemberStatus> statusWithoutServer, Func<string, string, Task<AgentReply>> switchOver, Action wake)
 {
     /// <summary>Shorter than the one second for which other agents wait for an answer.</summary>
@@ -65,7 +65,7 @@ internal sealed class ClusterResponder(
     private async Task PromoteAsync(FailoverOrder order, string sender)
     {
         _pod.Log.Write($"{order.Step}", $"{sender} tells this replica to become the master");
-        watch.NoteOrder(order);
+        roleWatcher.NoteOrder(order);
         await server.SendAsync(PromotionCommand.For(order.Step));
         _ = FinishPromotionAsync(order.Migrating);
     }
@@ -80,7 +80,7 @@ internal sealed class ClusterResponder(
             {
                 Declines = status.Declines || _pod.IsLeaving,
                 IsLeaving = _pod.IsLeaving,
-                WasJustElected = watch.WasJustElected,
+                WasJustElected = roleWatcher.WasJustElected,
             };
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))

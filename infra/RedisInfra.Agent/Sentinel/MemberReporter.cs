@@ -7,7 +7,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Creates the report about this pod's member. Other agents can ask for it at any time.</summary>
-internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms, LagWatch lag)
+internal sealed class MemberReporter(ServerFiles files, LocalServer server, TermFile terms, LagWatcher lag)
 {
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(500);
 

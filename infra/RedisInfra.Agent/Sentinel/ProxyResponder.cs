@@ -23,17 +23,18 @@ internal sealed class ProxyResponder(TimeProvider time, MemberReport initial)
     /// <summary>
     /// Holds the answer back until the member's state changes, so that proxies follow a new master at once.
     /// </summary>
-    public async Task<HttpReply> RespondAsync(ProxyCheck check, CancellationToken cancellationToken)
+    public async Task<HttpReply> RespondAsync(ProxyRequest request, CancellationToken cancellationToken)
     {
         var nextNews = _nextNews.Task;
-        if (!check.IsUrgent(_report))
+        if (!request.IsUrgent(_report))
         {
-            await nextNews.WaitAsync(ProxyCheck.Hold, time, cancellationToken)
+            await nextNews.WaitAsync(ProxyRequest.Hold, time, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         var report = _report;
-        return new((HttpStatusCode)check.AnswerOf(report), "", $"{ProxyCheck.TermHeader}: {report.Term.Number}\r\n");
+        var header = $"{ProxyRequest.TermHeader}: {report.Term.Number}\r\n";
+        return new((HttpStatusCode)request.AnswerOf(report), "", header);
     }
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -35,7 +35,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly SetPeers _peers;
     private readonly MemberFence _fence;
     private readonly ClientLockout _lockout;
-    private readonly LostWriteWatch _writes;
+    private readonly LostWriteWatcher _writes;
     private State _state;
 
     public SetMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Member, planner)
@@ -52,7 +52,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning);
         _fence = new MemberFence(Files, Server);
         _lockout = new ClientLockout(Files, Server);
-        _writes = new LostWriteWatch(pod);
+        _writes = new LostWriteWatcher(pod);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
     }
 
@@ -82,7 +82,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         await await Task.WhenAny(ServePeersAsync(_peers.AnswerAsync), base.RunAsync());
 
     public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
-        ProxyCheck.Parse(path) is { } check
+        ProxyRequest.Parse(path) is { } check
             ? _proxies.RespondAsync(check, cancellationToken)
             : base.RespondAsync(path, cancellationToken);
 

@@ -137,21 +137,21 @@ internal sealed class DataFolder(Pod pod)
 
     /// <summary>Reads the files that a server would load.</summary>
     /// <param name="loadsTruncated">The setting aof-load-truncated.</param>
-    public FileCheck Check(bool loadsTruncated)
+    public FileIntegrity Check(bool loadsTruncated)
     {
         var files = List();
         if (files.HasLooseParts)
-            return new FileCheck("the manifest of the append-only file is missing");
+            return new FileIntegrity("the manifest of the append-only file is missing");
         if (files.HasAof)
             return AofFormat.Check(_files.ReadRequired(AofManifest), OpenAofPart, loadsTruncated);
         if (!files.HasSnapshot)
-            return FileCheck.Intact;
+            return FileIntegrity.Intact;
 
         using var snapshot = _files.OpenRead(SnapshotFile);
-        return SnapshotFormat.IsIntact(snapshot) ? FileCheck.Intact : new FileCheck("the snapshot can't be read");
+        return SnapshotFormat.IsIntact(snapshot) ? FileIntegrity.Intact : new("the snapshot can't be read");
     }
 
-    /// <summary>Replaces a part of the AOF with a copy that lacks its <see cref="FileCheck.Gap"/>.</summary>
+    /// <summary>Replaces a part of the AOF with a copy that lacks its <see cref="FileIntegrity.Gap"/>.</summary>
     public void CloseGap((string File, long Start, long End) gap)
     {
         var part = $"{AofFolder}/{gap.File}";

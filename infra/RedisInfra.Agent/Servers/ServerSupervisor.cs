@@ -31,7 +31,7 @@ internal class ServerSupervisor : RedisSupervisor
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
         _flushes = new FlushKeeper(Files, Server);
-        Lag = new LagWatch(pod, FindMasterAgentAsync);
+        Lag = new LagWatcher(pod, FindMasterAgentAsync);
         if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off })
             _guard = new MemoryGuard(Files, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
@@ -58,7 +58,7 @@ internal class ServerSupervisor : RedisSupervisor
     public DataNeeds? Needs =>
         _state.Decision.IsReady && _latestInfo is { IsLoading: false } info ? DataNeeds.From(info) : null;
 
-    protected LagWatch Lag { get; }
+    protected LagWatcher Lag { get; }
 
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>
     protected string? Damage => _state.Check?.Result.Damage;
@@ -362,7 +362,7 @@ internal class ServerSupervisor : RedisSupervisor
     /// The result of the last check of the files. Null if there was no check, or if somebody has changed the files
     /// since, for example to restore a backup.
     /// </summary>
-    private FileCheck? CurrentCheck()
+    private FileIntegrity? CurrentCheck()
     {
         if (_state.Check is { } check && check.Fingerprint != Files.Data.Fingerprint)
             _state = _state with { Check = null };
@@ -388,5 +388,5 @@ internal class ServerSupervisor : RedisSupervisor
         public WriteFence? Fence { get; init; }
     }
 
-    private sealed record CheckedFiles(FileCheck Result, string Fingerprint);
+    private sealed record CheckedFiles(FileIntegrity Result, string Fingerprint);
 }

@@ -76,7 +76,7 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     {
         var arePods = pod.Variable(PodLayout.RingFromFile) is "";
         var shards = arePods ? processes.State.Served().SelectMany(pool => pool.Shards()) : [];
-        return ShardProbe.FindUnreachableAsync(pod, shards.Select(EndPointOf).OfType<DnsEndPoint>());
+        return ShardConnectionCheck.FindUnreachableAsync(pod, shards.Select(EndPointOf).OfType<DnsEndPoint>());
     }
 
     /// <summary>Follows the masters of all shards with replicas, for as long as the agent runs.</summary>

@@ -54,15 +54,15 @@ internal static class PulumiCommands
     {
         var command = new Command(verb, help) { CommonOptions.Stack, CommonOptions.Yes, s_rest };
         if (verb != "refresh")
-            PreviewReview.AddOptionsTo(command);
+            PreviewReporter.AddOptionsTo(command);
         if (verb is "preview" or "up")
             command.Add(verb == "up" ? s_plan : s_savePlan);
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var guard = new ClusterGuard(new ClusterProbe(console));
-            var update = new Update(verb, Rest(parsed), parsed.GetValue(CommonOptions.Yes), guard, console)
+            var chooser = new ClusterChooser(new LocalMachine(console));
+            var update = new Update(verb, Rest(parsed), parsed.GetValue(CommonOptions.Yes), chooser, console)
             {
-                Review = PreviewReview.From(parsed),
+                Reporter = PreviewReporter.From(parsed),
                 Plan = new PlanHandover(parsed.GetValue(s_savePlan)?.FullName, parsed.GetValue(s_plan)?.FullName),
             };
             try
@@ -72,7 +72,7 @@ internal static class PulumiCommands
             }
             catch (Exception failure)
             {
-                update.Review.AddFailure(failure.Message);
+                update.Reporter.AddFailure(failure.Message);
                 throw;
             }
         });

@@ -20,14 +20,14 @@ internal static class SetupCommand
             var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Read(parsed)), cancellationToken);
             Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
             var variables = new Dictionary<string, string>(cli.Variables);
-            var probe = new ClusterProbe(console);
+            var machine = new LocalMachine(console);
             // Without --yes, behave like a preview: use a running lab, but don't start a lab.
             var request = new ClusterRequest(
                 parsed.GetValue(yes) ? "up" : "preview", null, null, parsed.GetValue(yes), MayAsk: false,
                 Console.Error.WriteLine);
-            var guard = new ClusterGuard(probe);
-            if (!probe.HasKubeconfig && await guard.EnsureAsync(request, cancellationToken) is not null)
-                variables["KUBECONFIG"] = probe.LabKubeconfig;
+            var chooser = new ClusterChooser(machine);
+            if (!machine.HasKubeconfig && await chooser.EnsureAsync(request, cancellationToken) is not null)
+                variables["KUBECONFIG"] = machine.LabKubeconfig;
             foreach (var (name, value) in variables)
                 Console.WriteLine($"export {name}={Programs.Quoted(value)}");
             return ExitCodes.Done;

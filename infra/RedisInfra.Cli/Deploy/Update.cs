@@ -17,7 +17,7 @@ namespace RedisInfra.Cli.Deploy;
 /// </summary>
 /// <param name="options">The options for the CLI.</param>
 /// <param name="yes">Whether to skip the confirmation.</param>
-internal sealed class Update(string verb, string[] options, bool yes, ClusterGuard guard, IAnsiConsole console)
+internal sealed class Update(string verb, string[] options, bool yes, ClusterChooser chooser, IAnsiConsole console)
 {
     /// <summary>The limit for the previews of one command, if other runs keep changing the stack.</summary>
     private const int MaxPreviews = 3;
@@ -41,7 +41,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>The messages of the last preview.</summary>
     private IReadOnlyList<PreviewMessage> _previewed = [];
 
-    public PreviewReview Review { get; init; } = new(failOn: [], markdown: null);
+    public PreviewReporter Reporter { get; init; } = new(failOn: [], markdown: null);
 
     /// <summary>The files in which the plan is saved, or from which it comes.</summary>
     public PlanHandover Plan { get; init; } = new();
@@ -76,7 +76,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
-        if ((Review.IsAsked || Plan.Followed is not null) && SkipsPreview)
+        if ((Reporter.IsAsked || Plan.Followed is not null) && SkipsPreview)
         {
             throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
                 "--skip-preview", "--fail-on, --markdown and a saved plan need the preview.",
@@ -97,7 +97,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         if (Has("--expect-no-changes"))
             run.SetVariable(FillSwitch.Variable, "true");
         var overrides = ValuesOf("--config", "-c");
-        var cluster = await UpdateCluster.FindAsync(guard, run, verb, yes, overrides, cancellationToken);
+        var cluster = await UpdateCluster.FindAsync(chooser, run, verb, yes, overrides, cancellationToken);
         if (!IsPreviewOnly && await run.RecoverAsync(cluster.Answers, cancellationToken))
             state = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
         if (verb == "destroy" && cluster.Answers)
@@ -106,8 +106,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         for (var previews = 1; previews <= MaxPreviews; previews++)
         {
             var objects = cluster.Answers
-                ? await ReviewObjectsAsync(stack, state, cancellationToken)
-                : ObjectReview.None;
+                ? await CheckDriftAsync(stack, state, cancellationToken)
+                : DriftCheck.None;
             var refresh = AddRefresh(objects);
             if (verb == "refresh" || SkipsPreview)
             {
@@ -142,11 +142,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     /// <summary>Compares the Kubernetes objects with the state, for up and preview.</summary>
     /// <exception cref="DiagnosticException">Reverting a change would delete pods or volumes.</exception>
-    private async Task<ObjectReview> ReviewObjectsAsync(
+    private async Task<DriftCheck> CheckDriftAsync(
         Stack stack, JsonNode state, CancellationToken cancellationToken)
     {
         if (verb is not ("up" or "preview"))
-            return ObjectReview.None;
+            return DriftCheck.None;
 
         var resources = StateResource.AllIn(state);
         if (resources.Any(resource => resource.HasEncryptedLocation))
@@ -155,11 +155,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             resources = StateResource.AllIn(revealed);
         }
 
-        var review = await ObjectReview.ObserveAsync(DeployedComponent.AllIn(resources), cancellationToken);
-        if (review.Refusals.Count > 0)
-            throw new DiagnosticException(review.Refusals);
-        RefuseUncheckedRevert(review);
-        return review;
+        var drift = await DriftCheck.ObserveAsync(DeployedComponent.AllIn(resources), cancellationToken);
+        if (drift.Refusals.Count > 0)
+            throw new DiagnosticException(drift.Refusals);
+        RefuseUncheckedRevert(drift);
+        return drift;
     }
 
     /// <summary>
@@ -167,21 +167,21 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// That doesn't need a refresh: any update of an object reverts its declared fields.
     /// </summary>
     /// <exception cref="DiagnosticException">The update is limited, and a deployment needs its Preflight.</exception>
-    internal void RefuseUncheckedRevert(ObjectReview review)
+    internal void RefuseUncheckedRevert(DriftCheck drift)
     {
         var limit = s_limits.FirstOrDefault(option => Has(option));
-        if (limit is null || review.NeedPreflight.Count == 0)
+        if (limit is null || drift.NeedPreflight.Count == 0)
             return;
 
         throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
             limit,
-            $"This option can skip the check of changes by hand. In {Amounts.List(review.NeedPreflight)}, reverting "
+            $"This option can skip the check of changes by hand. In {Amounts.List(drift.NeedPreflight)}, reverting "
             + "such a change may lose writes, or that couldn't be checked.",
             remedy: "Run the command without this option: it says what would be lost, and asks for your consent."));
     }
 
     /// <summary>The option with which Pulumi sees what others have changed; empty if it isn't added.</summary>
-    private string[] AddRefresh(ObjectReview objects)
+    private string[] AddRefresh(DriftCheck objects)
     {
         if (objects.Outdated.Count == 0 || !MayAddRefresh)
             return [];
@@ -210,7 +210,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>Runs the preview, shows it, and asks. Returns the exit code if the command ends here.</summary>
     /// <param name="isApplied">Whether the state is known to be the result of the same declaration.</param>
     private async Task<int?> ReviewAsync(
-        StackRun run, UpdateCluster cluster, string[] refresh, ObjectReview objects, bool isApplied,
+        StackRun run, UpdateCluster cluster, string[] refresh, DriftCheck objects, bool isApplied,
         CancellationToken cancellationToken)
     {
         Plan.BeforePreview(run);
@@ -258,13 +258,13 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     /// <summary>Reviews a preview. If it has failed or is refused, shows the errors and returns null.</summary>
     private async Task<(PreviewDocument Document, PreviewReport Report)?> AcceptAsync(
-        PulumiResult preview, UpdateCluster cluster, ObjectReview objects, CancellationToken cancellationToken)
+        PulumiResult preview, UpdateCluster cluster, DriftCheck objects, CancellationToken cancellationToken)
     {
         if (!preview.Output.StartsWith('{'))
         {
             if (ReportErrors(preview))
                 throw new IOException("pulumi printed no preview");
-            Review.AddFailure(preview.Errors);
+            Reporter.AddFailure(preview.Errors);
             return null;
         }
 
@@ -278,7 +278,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         var known = await losses.AddToAsync(objects.ReportFor(document), document, cancellationToken);
         if (!preview.Succeeded && !document.Messages.Any(message => message.IsError))
             known = known with { Refusals = ["error: the preview has failed"] };
-        var report = Review.Review(document, known with { Target = target });
+        var report = Reporter.Review(document, known with { Target = target });
         if (!report.IsRefused)
             return (document, report);
 

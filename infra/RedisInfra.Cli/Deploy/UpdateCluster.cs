@@ -14,7 +14,7 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
 {
     /// <param name="overrides">The values of <c>--config</c>, as KEY=VALUE. The stack file lacks them so far.</param>
     public static async Task<UpdateCluster> FindAsync(
-        ClusterGuard guard, StackRun run, string verb, bool yes, IEnumerable<string> overrides,
+        ClusterChooser chooser, StackRun run, string verb, bool yes, IEnumerable<string> overrides,
         CancellationToken cancellationToken)
     {
         var kubeconfig = await SettingAsync("kubernetes:kubeconfig");
@@ -25,7 +25,7 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
             ForgetsUnreachable = Environment.GetEnvironmentVariable("PULUMI_K8S_DELETE_UNREACHABLE") is "true" or "1",
             IsDevStackOfClone = run.Stack.IsDevStackOfClone,
         };
-        var reached = await guard.EnsureAsync(request, cancellationToken);
+        var reached = await chooser.EnsureAsync(request, cancellationToken);
         var known = reached ?? await new KubeTarget(kubeconfig, context).TryResolveAsync(cancellationToken);
         var @namespace = await SettingAsync("kubernetes:namespace") ?? known?.Namespace ?? Target.Unknown;
         return new(run.Stack.Project, new PodLocation(@namespace, context, kubeconfig), Answers: reached is not null);

@@ -52,7 +52,7 @@ internal sealed record WorkloadRestart(string Deployment, IReadOnlyList<string> 
             var mayGrow = growing.Contains(step.Deployment);
             var restart = live is null ? FromState(step, mayGrow) : FromCluster(step, live, mayGrow);
             var template = TemplateIn(step.NewInputs);
-            var isOfServers = InPlaceRule.BudgetOf(template) is not null;
+            var isOfServers = InPlaceRules.BudgetOf(template) is not null;
             var role = PlannedStep.Text(template, "metadata", "labels", "app.kubernetes.io/component");
             if (restart.Reasons.Count > 0)
                 yield return restart with { IsOfServers = isOfServers, Role = role };

@@ -37,7 +37,7 @@ internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSe
             : null;
         var revisions = new PodRevisions();
         await revisions.ReadAsync(client, [pod], set is null ? [] : [set], cancellationToken);
-        if (set is not null && RestartRule.IsOutdated(pod, set, revisions))
+        if (set is not null && RestartRules.IsOutdated(pod, set, revisions))
         {
             return HealthErrors.UpdateUnfinished.At(
                 observed.Name,
@@ -53,10 +53,10 @@ internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSe
             return null;
         }
 
-        var review = await _deleter.ReviewAsync(pod, set, cancellationToken);
-        if (!review.IsSafe)
-            return PodDeletion.ManualRefusal(review.Data);
-        return isDryRun ? null : await _deleter.TryDeleteAsync(pod, set, review, cancellationToken);
+        var verdict = await _deleter.CheckAsync(pod, set, cancellationToken);
+        if (!verdict.IsSafe)
+            return PodDeletion.ManualRefusal(verdict.Data);
+        return isDryRun ? null : await _deleter.TryDeleteAsync(pod, set, verdict, cancellationToken);
     }
 
     public Task<MemberPlaces> ReadPlacesAsync(IEnumerable<string> members, CancellationToken cancellationToken) =>

@@ -47,7 +47,7 @@ internal static class StateReader
             return;
 
         // Messages go to stderr, because with --json, stdout must be a single document.
-        await new ClusterGuard(new ClusterProbe(console)).EnsureAsync(
+        await new ClusterChooser(new LocalMachine(console)).EnsureAsync(
             new ClusterRequest("status", null, null, Yes: false, MayAsk: false, Console.Error.WriteLine),
             cancellationToken);
     }

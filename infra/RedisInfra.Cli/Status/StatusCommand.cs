@@ -40,7 +40,7 @@ internal static class StatusCommand
                 return first.ExitCode;
             }
 
-            var watcher = new StatusWatch(read, TimeProvider.System);
+            var watcher = new StatusWatcher(read, TimeProvider.System);
             var last = await output.FollowAsync(show => watcher.RunAsync(first, show, cancellationToken));
             return last.ExitCode;
         });

@@ -12,15 +12,15 @@ internal sealed class WaitRun : IAsyncDisposable
     private readonly Channel<bool> _changed = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly JsonObject _object;
-    private readonly List<RelatedWatch> _watches = [];
+    private readonly List<RelatedWatcher> _watches = [];
     private readonly List<Task> _running = [];
     private readonly CancellationTokenSource _ended;
     private readonly Task<V1StorageClass?> _storageClass;
-    private readonly RelatedWatch _self;
-    private readonly RelatedWatch? _pods;
-    private readonly RelatedWatch? _replicaSets;
-    private readonly RelatedWatch? _endpoints;
-    private readonly RelatedWatch _events;
+    private readonly RelatedWatcher _self;
+    private readonly RelatedWatcher? _pods;
+    private readonly RelatedWatcher? _replicaSets;
+    private readonly RelatedWatcher? _endpoints;
+    private readonly RelatedWatcher _events;
 
     public WaitRun(KubeClient client, JsonObject target, CancellationToken cancellationToken)
     {
@@ -98,17 +98,17 @@ internal sealed class WaitRun : IAsyncDisposable
         _ended.Dispose();
     }
 
-    private RelatedWatch Add(
+    private RelatedWatcher Add(
         KubeClient client, string apiVersion, string kind, string? @namespace, KubeSelector? selector)
     {
-        var watch = new RelatedWatch(client, apiVersion, kind, @namespace, selector);
+        var watch = new RelatedWatcher(client, apiVersion, kind, @namespace, selector);
         var isFirst = _watches.Count == 0;
         _watches.Add(watch);
         _running.Add(RunAsync(watch, isFirst));
         return watch;
     }
 
-    private async Task RunAsync(RelatedWatch watch, bool isNeeded)
+    private async Task RunAsync(RelatedWatcher watch, bool isNeeded)
     {
         try
         {
@@ -143,7 +143,7 @@ internal sealed class WaitRun : IAsyncDisposable
 }
 
 /// <summary>Keeps the objects of one kind as a watch reports them.</summary>
-internal sealed class RelatedWatch(
+internal sealed class RelatedWatcher(
     KubeClient client, string apiVersion, string kind, string? @namespace, KubeSelector? selector)
 {
     private readonly ConditionalWeakTable<JsonObject, object> _models = [];

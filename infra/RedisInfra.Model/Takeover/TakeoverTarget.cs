@@ -48,7 +48,8 @@ public sealed record TakeoverTarget
         [new(ClientConnection.DefaultUser, IsAtSentinels: false, Generated: null, HasPrevious: false)];
 
     /// <summary>The commands that each user may run at the servers. A user without an entry isn't checked.</summary>
-    public IReadOnlyDictionary<string, CommandRules> Permissions { get; set; } = new Dictionary<string, CommandRules>();
+    public IReadOnlyDictionary<string, CommandPermissions> Permissions { get; set; } =
+        new Dictionary<string, CommandPermissions>();
 
     /// <summary>Who may connect; null if the deployment has no NetworkPolicy.</summary>
     public ClientAdmission? Admission { get; set; }

@@ -51,7 +51,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     {
         if (!change.IsNew)
             KeepFirstBackup(change);
-        await JobSizeReview.ShowAsync(log, change);
+        await JobSizeCheck.ShowAsync(log, change);
         await environment.TryAsync(
             Timeouts.Preview,
             async cancellationToken =>
@@ -75,8 +75,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     {
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        await JobSizeReview.ShowAsync(log, change);
-        await JobSizeReview.WarnOfLoweredLimitAsync(log, client, change, cancellationToken);
+        await JobSizeCheck.ShowAsync(log, change);
+        await JobSizeCheck.WarnOfLoweredLimitAsync(log, client, change, cancellationToken);
         await DeleteStuckJobsAsync(client, change, cancellationToken);
         KeepFirstBackup(change);
 

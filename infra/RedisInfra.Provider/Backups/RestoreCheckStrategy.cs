@@ -114,9 +114,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             record = new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" });
         }
 
-        JobSizeReview.RefuseSmallLimits(inputs, record);
+        JobSizeCheck.RefuseSmallLimits(inputs, record);
         await ReportAsync(change.Urn, record);
-        await JobSizeReview.ReviewAsync(log, change.Urn, inputs, record);
+        await JobSizeCheck.CheckAsync(log, change.Urn, inputs, record);
         return record;
     }
 

@@ -18,7 +18,7 @@ internal static class StuckBackupJobs
         ProviderEnvironment environment, DeclaredBackups backups, CancellationToken cancellationToken)
     {
         var declared = backups.Job;
-        var nodes = new NodeCheck(environment, backups.Kubernetes, declared.Name) { Selector = declared.PodSelector };
+        var nodes = new NodeGuard(environment, backups.Kubernetes, declared.Name) { Selector = declared.PodSelector };
         var stuck = new List<AbsentPod>();
         foreach (var pod in (await nodes.FindAsync(cancellationToken)).Confirmed())
         {

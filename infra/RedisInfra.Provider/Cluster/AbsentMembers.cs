@@ -34,7 +34,7 @@ internal sealed record AbsentMembers(IReadOnlyList<AbsentPod> Pods, ObservedClus
         ProviderEnvironment environment, ClusterInputs existing, ClusterInputs declared,
         CancellationToken cancellationToken)
     {
-        var found = await NodeCheck.For(environment, declared).FindAsync(cancellationToken);
+        var found = await NodeGuard.For(environment, declared).FindAsync(cancellationToken);
         var absent = found.Among(existing.Spec.Pods).Confirmed();
         if (absent.Count == 0)
             return new([], Blocked: null);
@@ -56,7 +56,7 @@ internal sealed record AbsentMembers(IReadOnlyList<AbsentPod> Pods, ObservedClus
         if (change.OldInputs is not { } old || old.Spec.Pods.SequenceEqual(declared.Spec.Pods))
             return;
 
-        await NodeCheck.RefuseResizeAsync(environment, change, cancellationToken);
+        await NodeGuard.RefuseResizeAsync(environment, change, cancellationToken);
         // The drain has rules of its own for members that leave while they are unreachable.
         if (old.Spec.Pods.Except(declared.Spec.Pods).Any())
             return;

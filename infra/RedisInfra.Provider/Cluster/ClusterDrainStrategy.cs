@@ -49,7 +49,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             bag = bag.SetItem(SpecJson.InputName, InputValues.Write(declared));
         }
 
-        failures.AddRange(DrainChecks.FindRefusals(old, declared));
+        failures.AddRange(DrainRules.FindRefusals(old, declared));
         return Task.FromResult(bag);
     }
 

@@ -37,7 +37,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var bag = request.NewInputs;
         var isUnchanged = PropertyValues.Changes(ForcedUpdate.Baseline(request.OldInputs, bag), bag).Count == 0;
         var hasWork = inputs is not null && isUnchanged && !bag.IsStopped()
-            && await new FillWatch(environment, log).HasWorkAsync(request.Urn, inputs, cancellationToken);
+            && await new FillCheck(environment, log).HasWorkAsync(request.Urn, inputs, cancellationToken);
         return hasWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
 
@@ -230,11 +230,11 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             moved = await rebalancer.RunAsync(cancellationToken);
         }
 
-        var verifier = new ClusterVerifier(session.Connections, desired);
-        var report = await verifier.VerifyAsync(cancellationToken);
+        var check = new ClusterCheck(session.Connections, desired);
+        var report = await check.VerifyAsync(cancellationToken);
         var spreading = new MasterSpreading(environment, log, urn, inputs);
         if (await spreading.RunAsync(session.Connections, report.Observed, cancellationToken))
-            report = await verifier.VerifyAsync(cancellationToken);
+            report = await check.VerifyAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Format(moved));
         // The differences were found before the rebalance, so a warning about uneven slots may be outdated. With dead
         // replicas they are left out, because they would list those replicas as undeclared members.

@@ -31,7 +31,7 @@ internal sealed class MoveGuard(
     {
         try
         {
-            await NodeCheck.For(environment, change.Inputs)
+            await NodeGuard.For(environment, change.Inputs)
                 .GuardAsync(pod => needed.Contains(pod.Name), step, () => state, cancellationToken);
         }
         catch (Exception exception) when (MayLeaveOpenSlots(exception) && !cancellationToken.IsCancellationRequested)

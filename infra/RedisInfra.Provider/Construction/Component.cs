@@ -14,8 +14,8 @@ internal sealed record Component(Type ArgsType, Func<string, ResourceArgs, Viola
     [
         .. Topology.All.Select(topology => new Component(topology.Args().GetType(), topology.Check)),
         Block<NfsVolumeArgs>(NfsVolume.Check),
-        Block<RedisStatefulSetArgs>(RedisStatefulSetValidation.Check),
-        Block<TwemproxyDeploymentArgs>(TwemproxyDeploymentValidation.Check),
+        Block<RedisStatefulSetArgs>(RedisStatefulSetRules.Check),
+        Block<TwemproxyDeploymentArgs>(TwemproxyDeploymentRules.Check),
     ];
 
     /// <summary>Each component has the name of its arguments, without "Args".</summary>

@@ -153,7 +153,7 @@ internal sealed class ObjectReader(IKubeClient client, string @namespace, TimePr
         {
             AwaitedNode = awaited.GetValueOrDefault(pod.Name()),
             IsOutdated = Find<V1StatefulSet>(StuckPods.SetOf(pod) ?? "") is { } set
-                && RestartRule.IsOutdated(pod, set, revisions),
+                && RestartRules.IsOutdated(pod, set, revisions),
             Template = revisions.TemplateOf(pod),
         };
     }

@@ -40,7 +40,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                     return;
                 }
 
-                var probe = new NfsProbe(environment, log, urn, settings, new(inputs.Subject, Exports: []));
+                var probe = new NfsExportCheck(environment, log, urn, settings, new(inputs.Subject, Exports: []));
                 await probe.CleanUpAsync(deadline);
                 await DeleteKindsAsync(client, s_others, deadline);
                 var monitoring = await environment.OpenKubernetes(

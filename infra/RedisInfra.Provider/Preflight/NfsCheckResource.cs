@@ -64,8 +64,8 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
     protected override async Task RunAsync(Change<Inputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var probe = new NfsProbe(environment, log, change.Urn, inputs.Kubernetes, inputs.Spec);
-        await probe.CleanUpAsync(cancellationToken);
+        var check = new NfsExportCheck(environment, log, change.Urn, inputs.Kubernetes, inputs.Spec);
+        await check.CleanUpAsync(cancellationToken);
 
         var corrected = inputs.Spec.CorrectedSince(change.OldInputs?.Spec);
         var earlier = (change.OldOutputs.Read<string[]>(FoldersName) ?? []).Except(corrected);
@@ -74,7 +74,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         foreach (var exports in TrialsOf(change))
         {
             var timeout = change.TimeoutOr(ReadinessOptions.DefaultTimeout);
-            var findings = await probe.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, timeout, cancellationToken);
+            var findings = await check.TryAsync(DeclaredPod.From(inputs.Bag)!, exports, timeout, cancellationToken);
             folders.AddRange(findings.Folders.SelectMany(NameRanges.Expand));
             foreign.AddRange(findings.ForeignFolders.SelectMany(NameRanges.Expand));
         }

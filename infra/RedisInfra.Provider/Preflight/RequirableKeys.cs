@@ -94,7 +94,7 @@ internal static class RequirableKeys
     {
         if (oldInputs.Read<Declaration>(Declaration.InputName) is not { } last)
             return false;
-        var nodes = new NodeCheck(environment, settings, settings.Deployment ?? "");
+        var nodes = new NodeGuard(environment, settings, settings.Deployment ?? "");
         var absent = (await nodes.FindAsync(cancellationToken)).Confirmed();
         return last.OfKind(Kinds.StatefulSet).Any(set => absent.Any(pod => pod.StatefulSet == set.Name));
     }

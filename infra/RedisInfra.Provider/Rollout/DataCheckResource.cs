@@ -76,13 +76,15 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     {
         var client = await environment.OpenKubernetes(declared.Kubernetes, cancellationToken);
         var objects = await ServerObjects.ReadAsync(client, declared.Spec, cancellationToken);
-        var review = new RestartReview(environment, declared, client);
-        var folders = review.Folders is null ? null : await review.Folders.ObserveAsync(objects, cancellationToken);
+        var preparation = new RestartPreparation(environment, declared, client);
+        var folders = preparation.Folders is null
+            ? null
+            : await preparation.Folders.ObserveAsync(objects, cancellationToken);
         var hasFolderWork = folders is not null
-            && await CheckFoldersAsync(urn, review.Folders!, folders, failures, cancellationToken);
+            && await CheckFoldersAsync(urn, preparation.Folders!, folders, failures, cancellationToken);
 
-        var restart = await review.ObserveAsync(objects, old, cancellationToken);
-        var stopRisks = await review.Stop.FindRisksAsync(objects, cancellationToken);
+        var restart = await preparation.ObserveAsync(objects, old, cancellationToken);
+        var stopRisks = await preparation.Stop.FindRisksAsync(objects, cancellationToken);
         return new(restart with { Risks = [.. restart.Risks, .. stopRisks] })
         {
             HasVolumes = folders is { Current: not null } or { Uninspected.Count: > 0 },
@@ -120,31 +122,31 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase, StartTimeout = timeout };
         var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
         var client = await environment.OpenKubernetes(declared.Kubernetes, cancellationToken);
-        var review = new RestartReview(environment, declared, client);
-        var restart = await review.ObserveAsync(await ReadAfreshAsync(), old, cancellationToken);
+        var preparation = new RestartPreparation(environment, declared, client);
+        var restart = await preparation.ObserveAsync(await ReadAfreshAsync(), old, cancellationToken);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
         {
-            restart = await review.TryAsync(restart, report, cancellationToken);
+            restart = await preparation.TryAsync(restart, report, cancellationToken);
             Refuse(restart.Risks);
         }
 
-        if (review.Folders is { } folders)
+        if (preparation.Folders is { } folders)
             await AssignFoldersAsync(change.Urn, folders, await ReadAfreshAsync(), restart, cancellationToken);
-        await review.PrepareAsync(restart, cancellationToken);
+        await preparation.PrepareAsync(restart, cancellationToken);
 
         // Check the data again, because the test pod and the AOF rewrites can take minutes. For a Deployment
         // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
-            Refuse((await review.ObserveDataAsync(await ReadAfreshAsync(), old, cancellationToken)).Risks);
+            Refuse((await preparation.ObserveDataAsync(await ReadAfreshAsync(), old, cancellationToken)).Risks);
         if (restart.LowersMaxMemory)
-            await review.LowerMaxMemoryAsync(restart, cancellationToken);
+            await preparation.LowerMaxMemoryAsync(restart, cancellationToken);
         if (phase != StopPhase.Running)
-            Refuse(await review.Stop.FindRisksAsync(await ReadAfreshAsync(), cancellationToken));
+            Refuse(await preparation.Stop.FindRisksAsync(await ReadAfreshAsync(), cancellationToken));
 
         // A later update of the stopped deployment must not annotate a PVC that has replaced a lost one.
         if (phase == StopPhase.Stopped && !change.OldOutputs.IsStopped())
-            await review.Stop.AnnotatePvcsAsync(cancellationToken);
+            await preparation.Stop.AnnotatePvcsAsync(cancellationToken);
 
         Task<ServerObjects> ReadAfreshAsync() => ServerObjects.ReadAsync(client, declared.Spec, cancellationToken);
 
@@ -164,7 +166,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     protected override async Task RemoveAsync(
         Urn urn, Inputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
     {
-        if (FolderReview.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
+        if (FolderAssigner.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
             return;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await client.DeleteAsync(secret, cancellationToken);
@@ -172,7 +174,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
     /// <returns>Whether the update has to read folders, or to write another assignment.</returns>
     private async Task<bool> CheckFoldersAsync(
-        Urn urn, FolderReview folders, FolderObservation observation, List<CheckFailure> failures,
+        Urn urn, FolderAssigner folders, FolderObservation observation, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         if (observation.Uninspected.Count > 0)
@@ -187,14 +189,14 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         failures.AddRange(plan.Refusals.Select(refusal => new CheckFailure("", $"{refusal}")));
         foreach (var effect in plan.Effects)
             await log.WarnAsync(urn, effect.Kind, effect.Text);
-        return FolderReview.Differs(observation.Current, plan.Assignment);
+        return FolderAssigner.Differs(observation.Current, plan.Assignment);
     }
 
     /// <summary>
     /// Reports that existing volumes will be inspected by the update, because a preview creates no pod. The update
     /// refuses data that doesn't fit, unless allowDataLoss allows it.
     /// </summary>
-    private Task ReportUninspectedAsync(Urn urn, FolderReview folders, FolderObservation observation)
+    private Task ReportUninspectedAsync(Urn urn, FolderAssigner folders, FolderObservation observation)
     {
         var members = Amounts.List(observation.Uninspected.Select(found => found.Member));
         var text = $"before any server starts, up checks whose data the existing volumes of {members} have";
@@ -204,7 +206,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     }
 
     private async Task AssignFoldersAsync(
-        Urn urn, FolderReview folders, ServerObjects objects, Restart restart, CancellationToken cancellationToken)
+        Urn urn, FolderAssigner folders, ServerObjects objects, Restart restart, CancellationToken cancellationToken)
     {
         var observation = await folders.ObserveAsync(objects, cancellationToken);
         Action<string> report = text => log.Progress(urn, $"existing volumes: {text}");

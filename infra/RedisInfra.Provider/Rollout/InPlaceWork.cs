@@ -13,8 +13,8 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// Gives running pods the templates that <see cref="InPlaceRule"/> allows. A pod is resized first, then its server gets
-/// the budget, and only then the pod gets its new revision. So an interrupted update finds it again.
+/// Gives running pods the templates that <see cref="InPlaceRules"/> allows. A pod is resized first, then its server
+/// gets the budget, and only then the pod gets its new revision. So an interrupted update finds it again.
 /// </summary>
 internal sealed class InPlaceWork(
     ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
@@ -116,13 +116,13 @@ internal sealed class InPlaceWork(
 /// <param name="Next">The template of the StatefulSet.</param>
 internal sealed record InPlaceUpdate(V1Pod Pod, V1StatefulSet Set, JsonNode Current, JsonNode Next)
 {
-    public bool Grows => InPlaceRule.OfResources(Current, Next) == TemplateChange.Growth;
+    public bool Grows => InPlaceRules.OfResources(Current, Next) == TemplateChange.Growth;
 
     public PodResize Resize => new(Pod, Next);
 
     /// <summary>Null if the budget stays.</summary>
     public string? NewBudget =>
-        InPlaceRule.BudgetOf(Next) == InPlaceRule.BudgetOf(Current) ? null : InPlaceRule.BudgetOf(Next);
+        InPlaceRules.BudgetOf(Next) == InPlaceRules.BudgetOf(Current) ? null : InPlaceRules.BudgetOf(Next);
 
     /// <summary>The patch with the changed labels and annotations, and the new revision.</summary>
     public JsonObject Patch

@@ -38,7 +38,7 @@ internal static class PodCapacityRules
         {
             foreach (var (key, limit) in (quota.Status?.Hard).OrEmpty())
             {
-                var name = InPlaceRule.Resources.Contains(key) ? $"requests.{key}" : key;
+                var name = InPlaceRules.Resources.Contains(key) ? $"requests.{key}" : key;
                 var perNewPod = Usage(newSpec, newSpec, name);
                 if (perNewPod <= 0)
                     continue;
@@ -83,7 +83,7 @@ internal static class PodCapacityRules
     public static bool NeedsOtherNode(DeclaredPod declared, V1Pod pod)
     {
         var newSpec = declared.TypedSpec;
-        var requestsMore = InPlaceRule.Resources.Any(name =>
+        var requestsMore = InPlaceRules.Resources.Any(name =>
             PodResources.Total(newSpec, newSpec, "requests", name)
             > PodResources.Total(pod.Spec, newSpec, "requests", name));
         var hasSameSelector = newSpec.NodeSelector.OrEmpty().ToHashSet().SetEquals((pod.Spec?.NodeSelector).OrEmpty());
@@ -102,7 +102,7 @@ internal static class PodCapacityRules
         var needs = NodeList.NeedsOf(newSpec);
         var usable = nodes.Select(NodeModels.ToObserved).Where(node => node.Accepts(needs)).ToList();
         var fitsSomewhere = usable.Any(
-            node => InPlaceRule.Resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name)));
+            node => InPlaceRules.Resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name)));
         if (fitsSomewhere)
             return null;
         return usable.Count == 0
@@ -125,7 +125,7 @@ internal static class PodCapacityRules
         var findings =
             from pod in growing
             join node in nodes on pod.Spec.NodeName equals node.Name()
-            from name in InPlaceRule.Resources
+            from name in InPlaceRules.Resources
             let needed = PodResources.Total(newSpec, newSpec, "requests", name)
             let allocatable = node.Status?.Allocatable.Find(name)?.ToDecimal()
             where needed > allocatable

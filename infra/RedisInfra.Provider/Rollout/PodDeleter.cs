@@ -35,18 +35,18 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
             return null;
         }
 
-        var review = await ReviewAsync(pod, set, cancellationToken);
-        if (review.IsSafe)
-            return await TryDeleteAsync(pod, set, review, cancellationToken);
+        var verdict = await CheckAsync(pod, set, cancellationToken);
+        if (verdict.IsSafe)
+            return await TryDeleteAsync(pod, set, verdict, cancellationToken);
 
-        var data = review.Data;
+        var data = verdict.Data;
         var lacksConsent = PodDeletion.IsAllowed(DurabilityOf(set), data with { IsLossAllowed = true }, []);
         return lacksConsent ? PodDeletion.ConsentRefusal(data, Change) : PodDeletion.Refusal(data);
     }
 
     /// <summary>Finds out whether the data of a server outlives its pod. Nothing is changed.</summary>
     /// <param name="set">The pod's StatefulSet; null for the Kubernetes Deployment of a standalone server.</param>
-    public async Task<Review> ReviewAsync(V1Pod pod, V1StatefulSet? set, CancellationToken cancellationToken)
+    public async Task<Verdict> CheckAsync(V1Pod pod, V1StatefulSet? set, CancellationToken cancellationToken)
     {
         var declared = DurabilityOf(set);
         var data = await ReadAsync(environment, client, pod, cancellationToken) with
@@ -63,7 +63,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
 
         var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
         var isSafe = !needsCopy || await HasCopyAsync(declared, data, pod, cancellationToken);
-        return new Review(data, needsCopy, isSafe);
+        return new Verdict(data, needsCopy, isSafe);
     }
 
     /// <summary>
@@ -72,12 +72,12 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
     /// </summary>
     /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(
-        V1Pod pod, V1StatefulSet? set, Review review, CancellationToken cancellationToken)
+        V1Pod pod, V1StatefulSet? set, Verdict verdict, CancellationToken cancellationToken)
     {
-        if (!review.IsSafe)
+        if (!verdict.IsSafe)
             throw new InvalidOperationException($"bug in RedisInfra: it isn't safe to delete {pod.Name()}");
 
-        if (PodDeletion.NeedsSwitchover(review.Data, review.NeedsCopy))
+        if (PodDeletion.NeedsSwitchover(verdict.Data, verdict.NeedsCopy))
         {
             // An election can fail in a healthy cluster, so there is a second attempt. Each attempt may pause writes.
             var hasFailedOnce = await TrySwitchOverAsync(pod, cancellationToken) is not null;
@@ -85,9 +85,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
                 return failure;
 
             // The switchover may have taken seconds, in which the pod with the copy may have gone.
-            review = await ReviewAsync(pod, set, cancellationToken);
-            if (!review.IsSafe)
-                return PodDeletion.Refusal(review.Data);
+            verdict = await CheckAsync(pod, set, cancellationToken);
+            if (!verdict.IsSafe)
+                return PodDeletion.Refusal(verdict.Data);
         }
 
         // The PVCs are read last, because asking the servers can take seconds.
@@ -96,10 +96,10 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
 
         // A node drain may be evicting the pod with the copy right now. So evict instead of deleting: the
         // PodDisruptionBudget that covers both pods lets only one of them go.
-        if (review is { NeedsCopy: true, Data.IsReady: true })
+        if (verdict is { NeedsCopy: true, Data.IsReady: true })
         {
             var isEvicted = await client.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken);
-            return isEvicted ? null : PodDeletion.BudgetRefusal(review.Data);
+            return isEvicted ? null : PodDeletion.BudgetRefusal(verdict.Data);
         }
 
         await client.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
@@ -193,5 +193,5 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient cl
 
     /// <param name="NeedsCopy">Whether the data only outlives the pod if another pod has a copy.</param>
     /// <param name="IsSafe">Whether no copy is needed, or a copy was found.</param>
-    internal sealed record Review(PodData Data, bool NeedsCopy, bool IsSafe);
+    internal sealed record Verdict(PodData Data, bool NeedsCopy, bool IsSafe);
 }

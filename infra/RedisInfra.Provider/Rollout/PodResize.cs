@@ -53,12 +53,12 @@ internal sealed record PodResize(V1Pod Pod, JsonNode Template)
 
     /// <summary>Init containers that have ended need nothing, and can't be resized.</summary>
     private IEnumerable<Amount> Amounts =>
-        from container in InPlaceRule.ContainersOf(Template)
+        from container in InPlaceRules.ContainersOf(Template)
         join status in Statuses on $"{container["name"]}" equals $"{status["name"]}"
         where status["state"]?["terminated"]?["exitCode"]?.ToString() != "0"
-        from side in InPlaceRule.Sides
-        from resource in InPlaceRule.Resources
-        where InPlaceRule.AmountOf(container, side, resource) is not null
+        from side in InPlaceRules.Sides
+        from resource in InPlaceRules.Resources
+        where InPlaceRules.AmountOf(container, side, resource) is not null
         select new Amount(container, status, side, resource);
 
     private IEnumerable<JsonObject> Statuses => DeclaredPod.Items(_pod["status"]?["initContainerStatuses"])
@@ -68,10 +68,10 @@ internal sealed record PodResize(V1Pod Pod, JsonNode Template)
     private JsonObject PatchWith(Func<Amount, JsonNode?> choose)
     {
         var spec = new JsonObject();
-        foreach (var list in InPlaceRule.ContainerLists)
+        foreach (var list in InPlaceRules.ContainerLists)
             spec[list] = _pod["spec"]![list]?.DeepClone();
         var patch = new JsonObject { ["metadata"] = new JsonObject { ["uid"] = Pod.Uid() }, ["spec"] = spec };
-        var containers = InPlaceRule.ContainersOf(patch).ToDictionary(container => $"{container["name"]}");
+        var containers = InPlaceRules.ContainersOf(patch).ToDictionary(container => $"{container["name"]}");
         foreach (var amount in Amounts)
         {
             var amounts = containers[$"{amount.Container["name"]}"]["resources"]?[amount.Side];
@@ -90,6 +90,6 @@ internal sealed record PodResize(V1Pod Pod, JsonNode Template)
 
         /// <summary>A container that reports nothing isn't known to have anything.</summary>
         public bool Lacks => Status["resources"] is null
-            || InPlaceRule.AmountOf(Status, Side, Resource) < InPlaceRule.AmountOf(Container, Side, Resource);
+            || InPlaceRules.AmountOf(Status, Side, Resource) < InPlaceRules.AmountOf(Container, Side, Resource);
     }
 }

@@ -9,7 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
 
-/// <summary>The restart that a change needs, as <see cref="RestartReview"/> has found it. Pure.</summary>
+/// <summary>The restart that a change needs, as <see cref="RestartPreparation"/> has found it. Pure.</summary>
 /// <param name="Inputs">What is declared.</param>
 /// <param name="OldInputs">What was declared before; null if that isn't known.</param>
 /// <param name="Pods">The pods that restart.</param>

@@ -24,7 +24,7 @@ internal enum Forecast
 }
 
 /// <summary>
-/// Foresees the answer of <see cref="RestartRule"/> before the workloads are updated. The provider sees neither what
+/// Foresees the answer of <see cref="RestartRules"/> before the workloads are updated. The provider sees neither what
 /// transforms make of a template, nor whether an update removes kubectl's additions, so some pods stay undecided. Pure.
 /// </summary>
 /// <param name="Digests">The digests of the declared templates, by the names of their workloads.</param>
@@ -100,9 +100,9 @@ internal sealed record RestartForecast(
             return TemplateChange.Restart;
 
         // For other pods, the resources belong to the fixed part.
-        if (InPlaceRule.BudgetOf(template) is null)
+        if (InPlaceRules.BudgetOf(template) is null)
             return TemplateChange.Metadata;
-        return Declared is null ? TemplateChange.Restart : InPlaceRule.OfResources(template, Declared.ToTemplate());
+        return Declared is null ? TemplateChange.Restart : InPlaceRules.OfResources(template, Declared.ToTemplate());
     }
 
     /// <summary>Whether the change only declares what kubectl or a transform has already given the pod.</summary>
@@ -114,7 +114,7 @@ internal sealed record RestartForecast(
     }
 
     private bool IsOutdated(V1Pod pod, JsonObject workload) =>
-        StuckPods.SetOf(pod) is not null && RestartRule.IsOutdated(pod, workload.As<V1StatefulSet>(), Revisions);
+        StuckPods.SetOf(pod) is not null && RestartRules.IsOutdated(pod, workload.As<V1StatefulSet>(), Revisions);
 
     private static bool IsOnDelete(JsonObject workload) =>
         (string?)workload["spec"]?["updateStrategy"]?["type"] == "OnDelete";

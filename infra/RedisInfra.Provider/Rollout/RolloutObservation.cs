@@ -100,8 +100,8 @@ internal sealed record RolloutObservation(
         where (ForecastFor(pod) with { Support = null }).For(pod, KubeModels.ToJson(set)) == Forecast.Grows
         select obstacle;
 
-    /// <inheritdoc cref="RestartRule.IsOutdated"/>
-    public bool IsOutdated(V1Pod pod, V1StatefulSet set) => RestartRule.IsOutdated(pod, set, Revisions);
+    /// <inheritdoc cref="RestartRules.IsOutdated"/>
+    public bool IsOutdated(V1Pod pod, V1StatefulSet set) => RestartRules.IsOutdated(pod, set, Revisions);
 
     /// <summary>
     /// The pods whose servers have crashed on their volumes, if a change such as a larger volume may have removed the
@@ -134,7 +134,7 @@ internal sealed record RolloutObservation(
     {
         var current = Revisions.TemplateOf(pod);
         var next = Revisions.TemplateOf(set);
-        var change = InPlaceRule.Between(current, next);
+        var change = InPlaceRules.Between(current, next);
         var canGrow = change == TemplateChange.Growth && Support.ObstacleFor(pod) is null;
         return change == TemplateChange.Metadata || canGrow ? new(pod, set, current!, next!) : null;
     }

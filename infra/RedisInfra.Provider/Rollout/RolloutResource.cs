@@ -190,7 +190,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) =>
         (await NodesOf(inputs).FindAsync(cancellationToken)).Where(pod => IsOwn(inputs, pod)).Confirmed();
 
-    private NodeCheck NodesOf(Inputs<RolloutSpec> inputs) =>
+    private NodeGuard NodesOf(Inputs<RolloutSpec> inputs) =>
         new(environment, inputs.Kubernetes, Where(inputs)) { Selector = inputs.Spec.Pods };
 
     private static bool IsOwn(Inputs<RolloutSpec> inputs, AbsentPod pod) =>

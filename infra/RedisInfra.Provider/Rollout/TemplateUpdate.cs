@@ -25,16 +25,16 @@ internal sealed record TemplateUpdate(JsonNode? Old, JsonNode? New)
         ("hostNetwork", "false"), ("readOnly", "false"), ("subPath", ""), ("value", ""), ("type", ""),
     ];
 
-    /// <summary>Why a pod restarts after this update: see <see cref="RestartRule.Reasons"/>.</summary>
+    /// <summary>Why a pod restarts after this update: see <see cref="RestartRules.Reasons"/>.</summary>
     /// <param name="kind">The kind of the pod's workload.</param>
     /// <param name="current">The template from which the pod was created.</param>
     /// <param name="live">The template in the cluster, to which the update is applied.</param>
     public IReadOnlyList<string> RestartReasons(string kind, JsonNode? current, JsonNode? live) =>
-        RestartRule.Reasons(kind, Canonical(current), Next(live));
+        RestartRules.Reasons(kind, Canonical(current), Next(live));
 
-    /// <summary>What the update means for a pod of a StatefulSet: see <see cref="InPlaceRule.Between"/>.</summary>
+    /// <summary>What the update means for a pod of a StatefulSet: see <see cref="InPlaceRules.Between"/>.</summary>
     public TemplateChange ChangeOf(JsonNode? current, JsonNode? live) =>
-        InPlaceRule.Between(Canonical(current), Next(live));
+        InPlaceRules.Between(Canonical(current), Next(live));
 
     private JsonNode? Next(JsonNode? live) => Canonical(Apply(Canonical(live), Canonical(Old), Canonical(New)));
 

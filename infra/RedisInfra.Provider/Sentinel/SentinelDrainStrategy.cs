@@ -23,7 +23,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
-        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
+        await NodeGuard.RefuseResizeAsync(Environment, change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
         string? shownMaster = null;
@@ -44,12 +44,12 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
     protected override async Task DrainAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
+        await NodeGuard.RefuseResizeAsync(Environment, change, cancellationToken);
         if (change.OldInputs is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
 
         var staying = old.Spec.AllPods.Intersect(change.Inputs.Spec.AllPods).ToHashSet();
-        await NodeCheck.For(Environment, change.Inputs).GuardAsync(
+        await NodeGuard.For(Environment, change.Inputs).GuardAsync(
             pod => staying.Contains(pod.Name), stop => RemoveMembersAsync(change, old, stop),
             () => "No pod was removed.", cancellationToken);
     }

@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Sentinel;
 
 /// <summary>Connections to a set's servers and Sentinels, over tunnels where that is needed.</summary>
 internal sealed class SentinelSession(
-    IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
+    IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeGuard nodeGuard)
     : IAsyncDisposable
 {
     /// <summary>Null if the servers aren't on Kubernetes.</summary>
@@ -37,7 +37,7 @@ internal sealed class SentinelSession(
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new SentinelSession(
             client, new ClusterConnections(connector, access, environment.Time),
-            new ClusterConnections(connector, access, environment.Time), NodeCheck.For(environment, inputs));
+            new ClusterConnections(connector, access, environment.Time), NodeGuard.For(environment, inputs));
     }
 
     /// <summary>
@@ -51,7 +51,7 @@ internal sealed class SentinelSession(
             set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
         var doAllAnswer = observed.Servers.All(server => server.Problem is null)
             && observed.Sentinels.All(sentinel => sentinel.Problem is null);
-        Absent = doAllAnswer ? [] : (await nodeCheck.FindAsync(cancellationToken)).Among(set.AllPods).Confirmed();
+        Absent = doAllAnswer ? [] : (await nodeGuard.FindAsync(cancellationToken)).Among(set.AllPods).Confirmed();
         return observed;
     }
 

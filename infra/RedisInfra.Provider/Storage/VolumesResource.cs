@@ -148,7 +148,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
 
         var spec = inputs.Spec;
         var pvcs = spec.Claims.SelectMany(spec.NamesOf).ToHashSet();
-        var absent = await new NodeCheck(environment, inputs.Kubernetes, spec.Where).FindAsync(cancellationToken);
+        var absent = await new NodeGuard(environment, inputs.Kubernetes, spec.Where).FindAsync(cancellationToken);
         var needed = absent.Where(pod => pvcs.Overlaps(pod.Pvcs)).ToList();
         return needed.Count == 0 ? null : needed.Refusal(spec.Where, "A volume only grows while its node works.");
     }

@@ -113,8 +113,8 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             return;
 
         var members = old.Spec.Members.Values.SelectMany(shard => shard).Select(member => member.Name);
-        var servers = await NodeCheck.For(Environment, inputs).FindAsync(cancellationToken);
-        var proxyNodes = new NodeCheck(Environment, inputs.Kubernetes, inputs.Where) { Selector = old.Spec.Proxies };
+        var servers = await NodeGuard.For(Environment, inputs).FindAsync(cancellationToken);
+        var proxyNodes = new NodeGuard(Environment, inputs.Kubernetes, inputs.Where) { Selector = old.Spec.Proxies };
         var proxies = await proxyNodes.FindAsync(cancellationToken);
         var absent = servers.Among(old.Spec.Pods.Concat(members)).UnionBy(proxies, pod => pod.Name).ToList();
         if (absent.Count == 0 || await HasBegunAsync(inputs, old, cancellationToken))

@@ -34,7 +34,7 @@ internal sealed class RingSession(
             client, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
     }
 
-    public RingReviewer CreateReviewer(string where, RingView view) => new(connections, where, view);
+    public RingChangeCheck CreateCheck(string where, RingView view) => new(connections, where, view);
 
     /// <summary>Tells whether a server has a pod.</summary>
     public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)

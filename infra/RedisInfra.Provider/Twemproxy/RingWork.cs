@@ -78,8 +78,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             return;
         foreach (var move in view.Steps.OfType<RingChangeStep.Move>())
         {
-            var review = await ReviewAsync(change.Inputs, session, view, move, cancellationToken);
-            if (review.RefusalsWith(ConsentOf(change.Inputs)) is { IsEmpty: false } refusals)
+            var verdict = await CheckAsync(change.Inputs, session, view, move, cancellationToken);
+            if (verdict.RefusalsWith(ConsentOf(change.Inputs)) is { IsEmpty: false } refusals)
                 throw new DiagnosticException(refusals);
         }
     }
@@ -140,13 +140,13 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
 
         foreach (var step in view.Steps.Where(step => step is not RingChangeStep.Serve))
         {
-            var review = await ReviewAsync(inputs, session, view, step, cancellationToken);
+            var verdict = await CheckAsync(inputs, session, view, step, cancellationToken);
             var consent = ConsentOf(inputs);
-            var refusals = review.RefusalsWith(consent);
+            var refusals = verdict.RefusalsWith(consent);
             if (!refusals.IsEmpty && !view.IsInterrupted)
                 throw new DiagnosticException(refusals);
 
-            await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {Describe(inputs, step, review)}");
+            await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {Describe(inputs, step, verdict)}");
             foreach (var refusal in refusals)
             {
                 var cause = $"{refusal.Cause} This may stop the move, which loses no key.".TrimStart();
@@ -154,16 +154,16 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                 await log.WarnAsync(urn, EffectKind.Data, $"{warning}");
             }
 
-            foreach (var loss in review.Losses.Where(loss => consent.Refusal(loss) is null))
+            foreach (var loss in verdict.Losses.Where(loss => consent.Refusal(loss) is null))
                 await log.WarnAsync(urn, EffectKind.DataLoss, $"{inputs.Where}: up deletes {loss.Loss}");
         }
     }
 
-    private Task<RingReview> ReviewAsync(
+    private Task<RingVerdict> CheckAsync(
         RingInputs inputs, RingSession session, RingView view, RingChangeStep step, CancellationToken cancellationToken)
     {
         var timing = new RingMoveTiming(IsAfterRollout: !isDrain || !view.CanBegin, inputs.MaxMemory ?? 0);
-        return session.CreateReviewer(inputs.Where, view).ReviewAsync(step, ModeOf(inputs), timing, cancellationToken);
+        return session.CreateCheck(inputs.Where, view).CheckAsync(step, ModeOf(inputs), timing, cancellationToken);
     }
 
     private static RingMoveMode ModeOf(RingInputs inputs) =>
@@ -187,12 +187,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     private static string PlanKey(RingInputs inputs, bool ofDrain) =>
         $"{inputs.Id} ring {(ofDrain ? "drain" : "topology")}";
 
-    private static string Describe(RingInputs inputs, RingChangeStep step, RingReview review)
+    private static string Describe(RingInputs inputs, RingChangeStep step, RingVerdict verdict)
     {
         if (step is RingChangeStep.GiveUp)
             return "the move that has begun is cancelled: copies are deleted";
         var loss = ModeOf(inputs) == RingMoveMode.Cache ? "\nthese keys are given up (onRingChange: remap)" : "";
-        return string.Join('\n', RingPlanText.Lines(review.Plan)) + loss;
+        return string.Join('\n', RingPlanText.Lines(verdict.Plan)) + loss;
     }
 
     private static string Summary(RingInputs inputs, RingMoveOutcome outcome) => outcome.Result switch

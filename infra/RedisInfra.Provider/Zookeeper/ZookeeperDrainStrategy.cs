@@ -13,14 +13,14 @@ internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, En
 
     protected override async Task PreviewDrainAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
+        await NodeGuard.RefuseResizeAsync(Environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.PreviewAsync(change, joins: false, cancellationToken);
     }
 
     protected override async Task DrainAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
-        await NodeCheck.RefuseResizeAsync(Environment, change, cancellationToken);
+        await NodeGuard.RefuseResizeAsync(Environment, change, cancellationToken);
         if (Shrinks(change))
             await _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken);
     }

@@ -24,7 +24,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var resizer = new EnsembleResizer(Access(client, password, Timeouts.Update), inputs.Where);
-        var nodes = NodeCheck.For(environment, inputs);
+        var nodes = NodeGuard.For(environment, inputs);
         // Without a change of the votes, a server that is already absent isn't needed.
         var absent = await nodes.FindAsync(cancellationToken);
         var needed = inputs.Spec.Pods.Except(absent.Select(pod => pod.Name)).ToHashSet();

@@ -10,22 +10,22 @@ public static class AofFormat
     /// <param name="manifest">The text of the manifest.</param>
     /// <param name="open">Opens a part by its name; null if it doesn't exist.</param>
     /// <param name="loadsTruncated">Whether the server itself cuts off an incomplete last command.</param>
-    public static FileCheck Check(string manifest, Func<string, Stream?> open, bool loadsTruncated)
+    public static FileIntegrity Check(string manifest, Func<string, Stream?> open, bool loadsTruncated)
     {
         if (PartsIn(manifest) is not { } parts)
-            return new FileCheck("the manifest of the append-only file can't be read");
+            return new FileIntegrity("the manifest of the append-only file can't be read");
 
         foreach (var name in parts)
         {
             using var file = open(name);
             if (file is null)
-                return new FileCheck($"{name} is missing");
+                return new FileIntegrity($"{name} is missing");
             var isRdbFile = name.EndsWith(".rdb", StringComparison.Ordinal);
             if (SnapshotFormat.IsSnapshot(file) || isRdbFile)
             {
                 // A file from before Redis 7 may have commands after its snapshot, so its checksum can't be found.
                 if (isRdbFile && !SnapshotFormat.IsIntact(file))
-                    return new FileCheck($"{name} can't be read");
+                    return new FileIntegrity($"{name} can't be read");
                 continue;
             }
 
@@ -37,7 +37,7 @@ public static class AofFormat
 
             var endsInZeros = !isTruncated && SkipZeros(file, file.Position - 1) == file.Length;
             var endOfGap = endsInZeros && mayBeTruncated ? file.Length : FindEndOfGap(file, length);
-            return new FileCheck(
+            return new FileIntegrity(
                 $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
                 isLast ? (name, length) : null)
             {
@@ -45,7 +45,7 @@ public static class AofFormat
             };
         }
 
-        return FileCheck.Intact;
+        return FileIntegrity.Intact;
     }
 
     /// <summary>The names of the parts that a server loads, in that order; null if the manifest is damaged.</summary>

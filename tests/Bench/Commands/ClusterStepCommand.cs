@@ -52,7 +52,7 @@ internal static class ClusterStepCommand
             ClusterAction.Rebalance => new Rebalancer(nodes, request, moves).RunAsync(cancellationToken),
             ClusterAction.Drain =>
                 new ClusterDrainer(nodes, RemovalOf(request), new() { Moves = moves }).RunAsync(cancellationToken),
-            ClusterAction.Verify => new ClusterVerifier(nodes, request.Desired).VerifyAsync(cancellationToken),
+            ClusterAction.Verify => new ClusterCheck(nodes, request.Desired).VerifyAsync(cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(action)),
         };
     }

@@ -43,7 +43,7 @@ internal static class IdleBenchCommand
     {
         // As a preview: no lab is made for it.
         var request = new ClusterRequest("preview", null, null, Yes: false, MayAsk: false, _ => { });
-        var context = await new ClusterGuard(new ClusterProbe(console)).EnsureAsync(request, cancellationToken);
+        var context = await new ClusterChooser(new LocalMachine(console)).EnsureAsync(request, cancellationToken);
         if (context is null || !await IdleBench.IsHereAsync(cancellationToken))
         {
             throw new DiagnosticException(LabErrors.NotInTheLab.At(

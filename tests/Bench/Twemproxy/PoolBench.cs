@@ -110,9 +110,9 @@ internal sealed class PoolBench(RingBenchOptions options, LoopbackServers server
         var view = await switchover.LookAsync(_small.Servers, _small, cancellationToken);
         var move = view.Steps.OfType<RingChangeStep.Move>().Single();
         var timing = new RingMoveTiming(IsAfterRollout: false, DeclaredMaxMemory: 0);
-        var review = await new RingReviewer(nodes, Where, view).ReviewAsync(
+        var verdict = await new RingChangeCheck(nodes, Where, view).CheckAsync(
             move, RingMoveMode.Exact, timing, cancellationToken);
-        return row with { Plan = RingPlanText.Lines(review.Plan) };
+        return row with { Plan = RingPlanText.Lines(verdict.Plan) };
     }
 
     private async Task<PoolBenchRow> GrowAsync(
@@ -134,7 +134,7 @@ internal sealed class PoolBench(RingBenchOptions options, LoopbackServers server
     private async Task<PoolBenchRow> VerifyAsync(PoolBenchRow row, CancellationToken cancellationToken)
     {
         await using var nodes = Connect();
-        var reports = await new RingVerifier(nodes, RingChange.Between(_small, _large)).RunAsync(cancellationToken);
+        var reports = await new RingKeyCheck(nodes, RingChange.Between(_small, _large)).RunAsync(cancellationToken);
         return row with
         {
             Misplaced = reports.Sum(report => report.MisplacedKeys),

@@ -87,7 +87,7 @@ public static class RingBench
             {
                 outcome = await new RingMover(nodes, nodes.Connector, change, proxies).RunAsync(cancellationToken);
             }
-            var reports = await new RingVerifier(nodes, change).RunAsync(cancellationToken);
+            var reports = await new RingKeyCheck(nodes, change).RunAsync(cancellationToken);
             return new RingBenchRow(direction, outcome, _keys.Least(change), pair)
             {
                 Idle = idle,

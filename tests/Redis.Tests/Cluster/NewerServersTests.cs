@@ -20,7 +20,7 @@ public sealed class NewerServersTests
 
         var formed = await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
         var again = await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
-        var report = await new ClusterVerifier(connections, servers.Desired).VerifyAsync(deadline.Token);
+        var report = await new ClusterCheck(connections, servers.Desired).VerifyAsync(deadline.Token);
 
         Assert.All(formed.Observed.Live, view => Assert.StartsWith(reported, view.Version));
         Assert.Empty(ClusterHealth.Check(formed.Observed));

@@ -103,7 +103,7 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
 
     private async Task<ImmutableArray<PlannedSwitchover>> PlanAsync()
     {
-        _observed = await new ClusterVerifier(_pods.Connections, _pods.Desired).AgreeAsync(_pods.Deadline);
+        _observed = await new ClusterCheck(_pods.Connections, _pods.Desired).AgreeAsync(_pods.Deadline);
         return await Spreader().PlanAsync(_observed, _pods.Deadline);
     }
 }

@@ -39,8 +39,8 @@ internal sealed class FakeAgent : IDisposable
     private async Task AnswerAsync(TcpClient client)
     {
         using var reader = new StreamReader(client.GetStream());
-        var (check, report) = (ProxyCheck.Parse((await reader.ReadLineAsync())!.Split(' ')[1])!, Report);
+        var (check, report) = (ProxyRequest.Parse((await reader.ReadLineAsync())!.Split(' ')[1])!, Report);
         await reader.BaseStream.WriteAsync(Encoding.ASCII.GetBytes(
-            $"HTTP/1.1 {check.AnswerOf(report)} \r\n{ProxyCheck.TermHeader}: {report.Term.Number}\r\n\r\n"));
+            $"HTTP/1.1 {check.AnswerOf(report)} \r\n{ProxyRequest.TermHeader}: {report.Term.Number}\r\n\r\n"));
     }
 }

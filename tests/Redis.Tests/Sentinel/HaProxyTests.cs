@@ -81,7 +81,7 @@ public sealed class HaProxyTests
         await set.StartAsync();
         set.Agents[0].Dispose();
         set.Agents[1].Follow(isLinkUp: false);
-        await Task.Delay(ProxyCheck.Hold + s_fault);
+        await Task.Delay(ProxyRequest.Hold + s_fault);
         var client = await set.ConnectAsync(set.WritePort);
         Assert.Equal(0, await set.MemberOfAsync(client));
 

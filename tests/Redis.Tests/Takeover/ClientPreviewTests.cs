@@ -137,8 +137,8 @@ public sealed class ClientPreviewTests : TakeoverFixture
     private static DeclaredLogin LoginOf(string user) =>
         new(user, IsAtSentinels: false, Generated: null, HasPrevious: false);
 
-    private static Dictionary<string, CommandRules> PermissionsOf(string user, string rules) =>
-        new() { [user] = CommandRules.Parse(rules) };
+    private static Dictionary<string, CommandPermissions> PermissionsOf(string user, string rules) =>
+        new() { [user] = CommandPermissions.Parse(rules) };
 
     private async Task<TakeoverPlan> PlanAsync(TakeoverScene scene) =>
         (await scene.Run.PlanAsync(TimeSpan.Zero, Token))!;

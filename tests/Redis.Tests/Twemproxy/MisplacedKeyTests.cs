@@ -26,7 +26,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         var (outdated, deleted) = (keys[0], keys[1]);
         await Servers.SendAsync(2, Token, "SET", outdated, "good");
         await Servers.SendAsync(0, Token, "SET", outdated, "outdated");
-        var refusal = Assert.Single((await ReviewAsync(Small)).RefusalsWith(s_noConsent));
+        var refusal = Assert.Single((await CheckAsync(Small)).RefusalsWith(s_noConsent));
         await Servers.SendAsync(0, Token, "SET", deleted, "deleted");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ChangeAsync(Small, s_noConsent));
@@ -38,7 +38,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         Assert.Equal(2, (await Servers.SendAsync(0, Token, "DBSIZE")).Integer);
         await Assert.ThrowsAsync<DiagnosticException>(() => ChangeAsync(Small, consent with { Change = "second" }));
 
-        Assert.Empty((await ReviewAsync(Small)).RefusalsWith(consent));
+        Assert.Empty((await CheckAsync(Small)).RefusalsWith(consent));
         Writers.Start();
         await ChangeAsync(Small, consent);
         await Writers.StopAsync(Token);
@@ -66,14 +66,14 @@ public sealed class MisplacedKeyTests : RingServingScene
         await InterruptAsync();
         await Servers.SendAsync(0, Token, "SET", stray, "only copy");
 
-        Assert.Empty((await ReviewAsync(Small)).Losses);
+        Assert.Empty((await CheckAsync(Small)).Losses);
         await ChangeAsync(Small, s_noConsent);
         Assert.True(await HasAsync(0, stray));
         await Servers.SendAsync(0, Token, "DEL", stray);
 
         await InterruptAsync();
         await Servers.SendAsync(0, Token, "SET", stray, "only copy");
-        var predicted = Assert.Single((await ReviewAsync(Large)).RefusalsWith(s_noConsent));
+        var predicted = Assert.Single((await CheckAsync(Large)).RefusalsWith(s_noConsent));
         var stopped = await Assert.ThrowsAsync<StoppedException>(() => ChangeAsync(Large, s_noConsent));
 
         Assert.Contains($"{predicted}", stopped.Message);
@@ -95,7 +95,7 @@ public sealed class MisplacedKeyTests : RingServingScene
         await Servers.SendAsync(0, Token, "SET", key, "newer");
         await Servers.SendAsync(2, ServerMarker.Move.Delete, Token);
 
-        var predicted = Assert.Single((await ReviewAsync(ring)).RefusalsWith(s_noConsent));
+        var predicted = Assert.Single((await CheckAsync(ring)).RefusalsWith(s_noConsent));
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => ChangeAsync(ring, s_noConsent));
         Assert.Equal(("RI3447", $"{predicted}"), (predicted.Code, refused.Message));
         await ChangeAsync(ring, ConsentIn(refused.Message));
@@ -106,7 +106,7 @@ public sealed class MisplacedKeyTests : RingServingScene
     }
 
     [Fact]
-    public async Task ReviewAsync_KeysWouldNotFitAShardThatDoesNotExistYet_Refuses()
+    public async Task CheckAsync_KeysWouldNotFitAShardThatDoesNotExistYet_Refuses()
     {
         foreach (var key in KeysOn(large: 2, small: 0).Take(40))
             await Servers.SendAsync(0, Token, "SET", key, new string('x', 100_000));
@@ -119,20 +119,20 @@ public sealed class MisplacedKeyTests : RingServingScene
         async Task<IEnumerable<Diagnostic>> RefusalsAsync(long maxMemory)
         {
             var timing = new RingMoveTiming(IsAfterRollout: true, maxMemory);
-            var reviewer = new RingReviewer(nodes, Where, view);
-            return (await reviewer.ReviewAsync(view.Steps[0], RingMoveMode.Exact, timing, Token)).Refusals;
+            var check = new RingChangeCheck(nodes, Where, view);
+            return (await check.CheckAsync(view.Steps[0], RingMoveMode.Exact, timing, Token)).Refusals;
         }
     }
 
     [Fact]
-    public async Task ReviewAsync_OneOfManyKeysIsTooLargeToMove_Refuses()
+    public async Task CheckAsync_OneOfManyKeysIsTooLargeToMove_Refuses()
     {
         var keys = KeysOn(large: 2, small: 0).ToList();
         await Servers.SendAsync(0, Token, ["MSET", .. keys.SelectMany(key => new[] { key, "small" })]);
         await Servers.SendAsync(0, Token, "SETRANGE", keys[0], "30000000", "x");
         await Servers.SendAsync(0, Token, "CONFIG", "SET", "maxmemory", "128mb");
 
-        var refusal = Assert.Single((await ReviewAsync(Large)).Refusals);
+        var refusal = Assert.Single((await CheckAsync(Large)).Refusals);
 
         Assert.Equal("RI3217", refusal.Code);
         Assert.Contains($"key “{keys[0]}” at cache-0 takes", refusal.Text);
@@ -160,12 +160,13 @@ public sealed class MisplacedKeyTests : RingServingScene
     private async Task<bool> HasAsync(int server, string key) =>
         (await Servers.SendAsync(server, Token, "EXISTS", key)).Integer == 1;
 
-    private async Task<RingReview> ReviewAsync(RingPool target)
+    private async Task<RingVerdict> CheckAsync(RingPool target)
     {
         var view = await LookAsync(target);
         await using var nodes = Servers.Connect();
         var timing = new RingMoveTiming(IsAfterRollout: false, DeclaredMaxMemory: 0);
-        return await new RingReviewer(nodes, Where, view).ReviewAsync(view.Steps[0], RingMoveMode.Exact, timing, Token);
+        var check = new RingChangeCheck(nodes, Where, view);
+        return await check.CheckAsync(view.Steps[0], RingMoveMode.Exact, timing, Token);
     }
 
     private async Task ChangeAsync(RingPool target, Consent consent)

@@ -160,7 +160,7 @@ public abstract class RingScene : IAsyncLifetime
     {
         var change = Servers.Change(pool == Four ? Six : Four, pool);
         await using var nodes = Servers.Connect();
-        var reports = await new RingVerifier(nodes, change).RunAsync(Token);
+        var reports = await new RingKeyCheck(nodes, change).RunAsync(Token);
         Assert.All(
             reports, report => Assert.Equal((report.Member.Name, 0L), (report.Member.Name, report.MisplacedKeys)));
         for (var i = 0; i < 6; i++)

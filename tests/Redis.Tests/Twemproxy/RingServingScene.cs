@@ -92,7 +92,7 @@ public abstract class RingServingScene : IAsyncLifetime
     {
         await using (var client = await Nutcracker.ConnectAsync(Proxies.Current, Token))
             await Writers.AssertAllAsync(client, Token);
-        var reports = await new RingVerifier(Servers.Nodes, RingChange.Between(Large, ring)).RunAsync(Token);
+        var reports = await new RingKeyCheck(Servers.Nodes, RingChange.Between(Large, ring)).RunAsync(Token);
         Assert.Equal(0, reports.Sum(report => report.MisplacedKeys));
     }
 }

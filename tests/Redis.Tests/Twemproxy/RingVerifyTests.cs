@@ -108,6 +108,6 @@ public sealed class RingVerifyTests : IAsyncLifetime
     }
 
     private async Task<IReadOnlyList<RingServerReport>> VerifyAsync(RingPool from, RingPool to) =>
-        [.. (await new RingVerifier(_servers.Nodes, RingChange.Between(from, to)).RunAsync(_deadline.Token))
+        [.. (await new RingKeyCheck(_servers.Nodes, RingChange.Between(from, to)).RunAsync(_deadline.Token))
             .OrderBy(report => report.Member.Name, StringComparer.Ordinal)];
 }

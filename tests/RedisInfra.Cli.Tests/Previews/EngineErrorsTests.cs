@@ -31,7 +31,7 @@ public sealed class EngineErrorsTests
             Message("warning", "RI4644 a: Changed."), Message("error", "RI4803 a: No."));
 
         var preview = PreviewDocument.Read(new JsonObject { ["diagnostics"] = messages });
-        var report = new PreviewReview([], null).Review(preview, new());
+        var report = new PreviewReporter([], null).Review(preview, new());
         var text = (isBrief ? report.WithoutOwnNotes() : report).ToText();
 
         Assert.StartsWith("error: RI4803 a: No.\n", text);

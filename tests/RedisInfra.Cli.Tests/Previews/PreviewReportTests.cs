@@ -15,7 +15,7 @@ public sealed class PreviewReportTests
     private PreviewBuilder _preview = new(Pool, "cache");
     private bool _hasDiffOption;
 
-    private PreviewReport Report => new PreviewReview([], null).Review(
+    private PreviewReport Report => new PreviewReporter([], null).Review(
         _preview.Build() with { IsUnfolded = _hasDiffOption }, new() { Target = "Kubernetes: lab" });
 
     [Fact]

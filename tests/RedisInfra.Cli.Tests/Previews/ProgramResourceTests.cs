@@ -15,7 +15,7 @@ public sealed class ProgramResourceTests
 
     private readonly PreviewBuilder _preview = new(Standalone, "cache");
 
-    private PreviewReport Report => new PreviewReview([], null).Review(_preview.Build(), new());
+    private PreviewReport Report => new PreviewReporter([], null).Review(_preview.Build(), new());
 
     [Theory]
     [InlineData("delete", "delete")]

@@ -20,7 +20,7 @@ internal static class NextVersion
             [Input("note")]
             public string? Note { get; set; }
             """),
-        new($"{Components}/Preflight/ClusterChecks.cs", "SpecJson.Write(footprint)),", "Note = scope.Args.Note,"),
+        new($"{Components}/Preflight/PreflightResources.cs", "SpecJson.Write(footprint)),", "Note = scope.Args.Note,"),
     ];
 
     /// <summary>

@@ -7,7 +7,7 @@ public sealed class BackupRulesTests
     [Fact]
     public async Task Check_EverythingWrong_FindsAllAtOnce()
     {
-        var found = await RedisStandaloneValidation.Check(new string('a', 45), new()
+        var found = await RedisStandaloneRules.Check(new string('a', 45), new()
         {
             Server = { Config = { ["Repl-Diskless-Sync-Delay"] = "5" } },
             Backups = new()
@@ -38,7 +38,7 @@ public sealed class BackupRulesTests
         var target =
             new RedisBackupTarget.S3 { Bucket = "backups", Endpoint = "http://s3.example", CaSecretName = "ca" };
 
-        var found = await RedisStandaloneValidation.Check("cache", new() { Backups = new() { To = target } })
+        var found = await RedisStandaloneRules.Check("cache", new() { Backups = new() { To = target } })
             .AllAsync();
 
         Assert.Equal(["RI2020 Backups.To.CaSecretName"], found.Places());
@@ -57,7 +57,7 @@ public sealed class BackupRulesTests
         if (secret is not null)
             backups.EncryptionSecretName = secret;
 
-        var found = await RedisStandaloneValidation.Check("cache", new() { Backups = backups }).AllAsync();
+        var found = await RedisStandaloneRules.Check("cache", new() { Backups = backups }).AllAsync();
 
         Assert.Equal(code, string.Concat(found.Select(finding => finding.Code)));
         Assert.DoesNotContain("the-key-itself", string.Concat(found));

@@ -48,7 +48,7 @@ public sealed class RestoreTests
     [Fact]
     public async Task Check_EverythingWrong_FindsAllAtOnce()
     {
-        var found = await RedisStandaloneValidation.Check(new string('a', 47), new()
+        var found = await RedisStandaloneRules.Check(new string('a', 47), new()
         {
             Server =
             {

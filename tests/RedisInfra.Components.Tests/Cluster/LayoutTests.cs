@@ -31,7 +31,7 @@ public sealed class LayoutTests
     public void Of_LongestName_FitsWhatKubernetesTakes()
     {
         var name = new string('a', 48);
-        Assert.Empty(RedisClusterValidation.Check(name, new RedisClusterArgs { Shards = 500 }));
+        Assert.Empty(RedisClusterRules.Check(name, new RedisClusterArgs { Shards = 500 }));
         Assert.All(
             RedisClusterLayout.From(name, new RedisClusterArgs { Shards = 500 }).Workloads,
             workload => Assert.InRange(workload.Name.Length, 1, 52));

@@ -23,7 +23,7 @@ public sealed class ValidationTests
         var shown = await Assert.ThrowsAsync<RunException>(
             () => ClusterRun.OfAsync(new RedisClusterArgs { Shards = 2 }));
 
-        var found = RedisClusterValidation.Check("cache", new RedisClusterArgs { Shards = 2 });
+        var found = RedisClusterRules.Check("cache", new RedisClusterArgs { Shards = 2 });
         Assert.Equal(["RI2003 Shards"], found.Places());
         Assert.Equal(found.Single().ToString(), shown.Message);
     }
@@ -46,7 +46,7 @@ public sealed class ValidationTests
             },
         };
 
-        var found = await RedisClusterValidation.Check("cache", args).AllAsync();
+        var found = await RedisClusterRules.Check("cache", args).AllAsync();
         Assert.Equal([place], found.Places());
 
         static RedisExternalArgs OnNodes(string host, int first) =>
@@ -62,7 +62,7 @@ public sealed class ValidationTests
     {
         var args = new RedisClusterArgs { Server = { Config = { [directive] = value } } };
 
-        var found = await RedisClusterValidation.Check("cache", args).AllAsync();
+        var found = await RedisClusterRules.Check("cache", args).AllAsync();
 
         Assert.Equal(isRefused ? ["RI2003"] : [], found.Select(one => one.Code));
     }
@@ -70,13 +70,13 @@ public sealed class ValidationTests
     [Fact]
     public void CheckShape_TooLargeAndTooLong_SaysByHowMuch() => Snapshots.CheckText(
         "too-large-and-too-long",
-        string.Join('\n', RedisClusterValidation.Check(
+        string.Join('\n', RedisClusterRules.Check(
             "a-name-that-is-longer-than-its-pods-labels-can-hold", new RedisClusterArgs { Shards = 600 })));
 
     [Fact]
     public async Task Check_EveryInputWrong_SaysAllOfIt() => Snapshots.CheckText(
         "everything-wrong",
-        string.Join('\n', await RedisClusterValidation.Check("cache", new RedisClusterArgs
+        string.Join('\n', await RedisClusterRules.Check("cache", new RedisClusterArgs
         {
             Namespace = "My Space",
             Image = "registry:5000/redis",
@@ -138,8 +138,8 @@ public sealed class ValidationTests
             ["RI2342 Server.Storage"],
             Warnings(
                 new RedisClusterArgs { Server = { Storage = new RedisStorage.Ephemeral() }, ReplicasPerShard = 0 }));
-        Assert.Empty(RedisClusterValidation.Warn("cache", new RedisClusterArgs()));
+        Assert.Empty(RedisClusterRules.Warn("cache", new RedisClusterArgs()));
     }
 
-    private static string[] Warnings(RedisClusterArgs args) => RedisClusterValidation.Warn("cache", args).Places();
+    private static string[] Warnings(RedisClusterArgs args) => RedisClusterRules.Warn("cache", args).Places();
 }

@@ -44,9 +44,9 @@ public sealed class InPlaceStackTests
         (await _stack.UpAsync(Larger)).Says("grown in place");
 
         Assert.Equal(uids, Uids);
-        var servers = Pods.FindAll(pod => InPlaceRule.BudgetOf(pod) is not null);
+        var servers = Pods.FindAll(pod => InPlaceRules.BudgetOf(pod) is not null);
         Assert.Equal(servers.Select(pod => pod.Name()).Order(), Raised.Order());
-        Assert.All(servers, pod => Assert.Contains($"memory-limit {1 << 30} ", InPlaceRule.BudgetOf(pod)));
+        Assert.All(servers, pod => Assert.Contains($"memory-limit {1 << 30} ", InPlaceRules.BudgetOf(pod)));
         await AssertSettledAsync(Larger);
     }
 

@@ -24,7 +24,7 @@ public sealed class AclUserTests
     public async Task Check_EntriesThatContradictOtherSettings_AreAllRefused()
     {
         var secret = new RedisSecretKeyArgs { Name = "shop", Key = "redis" };
-        var found = RedisStandaloneValidation.Check("a", new()
+        var found = RedisStandaloneRules.Check("a", new()
         {
             DefaultUser = false,
             PasswordSecret = secret,

@@ -20,9 +20,9 @@ public sealed class PasswordRulesTests
         (pool.Password, pool.AllowWeakPasswords) = (password, allows);
         (Violations Errors, Violations Warnings)[] all =
         [
-            (RedisSentinelValidation.Check("a", set), RedisSentinelValidation.WarnOfAttacks(set, new("a"))),
-            (RedisStandaloneValidation.Check("a", server), SecurityWarnings.Check(server, new("a"))),
-            (TwemproxyValidation.Check("a", pool), TwemproxyValidation.Warn("a", pool)),
+            (RedisSentinelRules.Check("a", set), RedisSentinelRules.WarnOfAttacks(set, new("a"))),
+            (RedisStandaloneRules.Check("a", server), SecurityWarnings.Check(server, new("a"))),
+            (TwemproxyPoolRules.Check("a", pool), TwemproxyPoolRules.Warn("a", pool)),
         ];
 
         foreach (var (errors, warnings) in all)
@@ -40,7 +40,7 @@ public sealed class PasswordRulesTests
     [InlineData("new", "")]
     public async Task Check_APasswordAndNoneAtOnce_IsRefused(string password, string previous)
     {
-        var found = RedisStandaloneValidation.Check(
+        var found = RedisStandaloneRules.Check(
             "a", new() { Password = password, PreviousPassword = previous, AllowWeakPasswords = true });
 
         Assert.Equal(["RI2020 PreviousPassword"], (await found.AllAsync()).Places());
@@ -49,7 +49,7 @@ public sealed class PasswordRulesTests
     [Fact]
     public async Task Check_EmptyPasswordOfAUserOrInvalidMasterName_IsRefusedAnyway()
     {
-        var found = RedisSentinelValidation.Check("a", new()
+        var found = RedisSentinelRules.Check("a", new()
         {
             AllowWeakPasswords = true,
             MasterName = "my master",

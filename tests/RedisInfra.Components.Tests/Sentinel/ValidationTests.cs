@@ -23,14 +23,14 @@ public sealed class ValidationTests
         };
 
         Assert.Contains(
-            RedisSentinelValidation.Check("cache", args),
+            RedisSentinelRules.Check("cache", args),
             found => found.Code == "RI2003" && found.ToString().Contains($": {wrong}: "));
     }
 
     [Fact]
     public void CheckShape_EverythingWrong_SaysAllOfIt() => Snapshots.CheckText(
         "sentinel-impossible-shape",
-        string.Join('\n', RedisSentinelValidation.Check("Cache", new RedisSentinelArgs
+        string.Join('\n', RedisSentinelRules.Check("Cache", new RedisSentinelArgs
         {
             Replicas = 0,
             Sentinels = 4,
@@ -58,7 +58,7 @@ public sealed class ValidationTests
     [Fact]
     public async Task Check_EveryInputWrong_SaysAllOfIt() => Snapshots.CheckText(
         "sentinel-everything-wrong",
-        string.Join('\n', await RedisSentinelValidation.Check("cache", new RedisSentinelArgs
+        string.Join('\n', await RedisSentinelRules.Check("cache", new RedisSentinelArgs
         {
             Namespace = "My Space",
             Image = "redis",
@@ -100,13 +100,13 @@ public sealed class ValidationTests
     [InlineData("off allkeys resetkeys ALLCHANNELS resetchannels allcommands nocommands sanitize-payload")]
     [InlineData("+get ~a(b) (+set ~c) (~d:* %W~e +set) (allkeys)")]
     [InlineData("  allchannels  -@all  +select|0  db=0  +@search  +@timeseries  -ft.search  +ft.config|get  ")]
-    public async Task Check_RulesOfRedis_AreTaken(string rules) => Assert.Empty(await RedisSentinelValidation.Check(
+    public async Task Check_RulesOfRedis_AreTaken(string rules) => Assert.Empty(await RedisSentinelRules.Check(
         "cache", new RedisSentinelArgs { Users = [new RedisUserArgs { Name = "app", Rules = rules }] }).AllAsync());
 
     [Fact]
     public void Warn_WhatIsLikelyNotMeant_SaysSo() => Snapshots.CheckText(
         "sentinel-warnings",
-        string.Join('\n', RedisSentinelValidation.Warn("cache", new RedisSentinelArgs
+        string.Join('\n', RedisSentinelRules.Warn("cache", new RedisSentinelArgs
         {
             Replicas = 1,
             MinReplicasToWrite = 1,

@@ -32,12 +32,12 @@ public sealed class SecurityWarningsTests
         const string Old = "redis:7.4.2";
         Violations[] topologies =
         [
-            RedisClusterValidation.WarnOfAttacks(new RedisClusterArgs { Image = Old }, new("cluster")),
-            RedisSentinelValidation.WarnOfAttacks(
+            RedisClusterRules.WarnOfAttacks(new RedisClusterArgs { Image = Old }, new("cluster")),
+            RedisSentinelRules.WarnOfAttacks(
                 new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
             SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
-            TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
-            ZookeeperValidation.WarnOfAttacks(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
+            TwemproxyPoolRules.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
+            ZookeeperRules.WarnOfAttacks(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
         ];
 
         var warnings = await Task.WhenAll(topologies.Select(found => found.AllAsync()));
@@ -48,9 +48,9 @@ public sealed class SecurityWarningsTests
     private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
     {
         var found = new Violations("cache");
-        RedisClusterValidation.WarnOfAttacks(args, found);
-        RedisSentinelValidation.WarnOfAttacks(new() { Users = args.Users }, found);
-        ZookeeperValidation.WarnOfAttacks(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
+        RedisClusterRules.WarnOfAttacks(args, found);
+        RedisSentinelRules.WarnOfAttacks(new() { Users = args.Users }, found);
+        ZookeeperRules.WarnOfAttacks(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
         return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
     }
 }

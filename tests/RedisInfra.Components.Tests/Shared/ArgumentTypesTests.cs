@@ -93,5 +93,5 @@ public sealed class ArgumentTypesTests
     [Fact]
     public void SpreadMasters_OutsideOfACluster_IsRefused() => Assert.Equal(
         ["RI2020 Placement.SpreadMasters"],
-        RedisSentinelValidation.Check("cache", new() { Placement = { SpreadMasters = false } }).Places());
+        RedisSentinelRules.Check("cache", new() { Placement = { SpreadMasters = false } }).Places());
 }

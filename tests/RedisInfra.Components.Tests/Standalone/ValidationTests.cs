@@ -7,7 +7,7 @@ public sealed class ValidationTests
     [Fact]
     public void CheckShape_EverythingWrong_SaysAllOfIt() => Snapshots.CheckText(
         "standalone-impossible-shape",
-        string.Join('\n', RedisStandaloneValidation.Check(
+        string.Join('\n', RedisStandaloneRules.Check(
             "A-name-that-is-longer-than-pods-can-hold-whatever-one-does", new RedisStandaloneArgs
             {
                 Server =
@@ -16,14 +16,14 @@ public sealed class ValidationTests
                         new RedisSnapshotRule(TimeSpan.FromMilliseconds(1500), 1),
                         new RedisSnapshotRule(TimeSpan.FromMinutes(1), 0)),
                 },
-            }).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
+            }).Concat(RedisStandaloneRules.Check("cache", new RedisStandaloneArgs
             {
                 Server =
                 {
                     Persistence = RedisPersistence.Rdb(
                         [.. Enumerable.Repeat(new RedisSnapshotRule(TimeSpan.FromHours(1), 1), 17)]),
                 },
-            })).Concat(RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
+            })).Concat(RedisStandaloneRules.Check("cache", new RedisStandaloneArgs
             {
                 Workload = RedisStandaloneWorkload.Deployment,
                 Server =
@@ -35,7 +35,7 @@ public sealed class ValidationTests
     [Fact]
     public async Task Check_EveryInputWrong_SaysAllOfIt() => Snapshots.CheckText(
         "standalone-everything-wrong",
-        string.Join('\n', await RedisStandaloneValidation.Check("cache", new RedisStandaloneArgs
+        string.Join('\n', await RedisStandaloneRules.Check("cache", new RedisStandaloneArgs
         {
             Namespace = "My Space",
             Image = "redis",
@@ -69,7 +69,7 @@ public sealed class ValidationTests
             Server = { Persistence = RedisPersistence.None, Cache = isCache },
         };
 
-        Assert.Equal(refusals, RedisStandaloneValidation.Check("cache", args).Count());
+        Assert.Equal(refusals, RedisStandaloneRules.Check("cache", args).Count());
     }
 
     [Fact]
@@ -97,5 +97,5 @@ public sealed class ValidationTests
     }
 
     private static IEnumerable<string> Warnings(RedisStandaloneArgs args) =>
-        RedisStandaloneValidation.Warn("cache", args).Select(w => w.ToString());
+        RedisStandaloneRules.Warn("cache", args).Select(w => w.ToString());
 }

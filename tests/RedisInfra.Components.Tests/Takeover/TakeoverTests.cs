@@ -126,7 +126,7 @@ public sealed class TakeoverTests
     [Fact]
     public async Task Check_EverythingWrong_FindsAllAtOnce_AndShowsNoPassword()
     {
-        var found = await RedisStandaloneValidation.Check("cache", new()
+        var found = await RedisStandaloneRules.Check("cache", new()
         {
             ServiceAliases = ["cache", "a/b/c"],
             Server = { Restore = Backups.RestoreTests.Usual() },

@@ -85,7 +85,7 @@ public sealed class BuildingBlockTests
     [Fact]
     public void RedisStatefulSet_WithARestore_IsRefused() => Assert.Equal(
         ["RI2015 Server.Restore"],
-        RedisStatefulSetValidation.Check("redis", new() { Server = { Restore = Backups.RestoreTests.Usual() } })
+        RedisStatefulSetRules.Check("redis", new() { Server = { Restore = Backups.RestoreTests.Usual() } })
             .Places());
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class BuildingBlockTests
     [InlineData("a\n", "redis.example:6379")]
     public async Task TwemproxyDeployment_MalformedServer_IsRefused(string name, string address)
     {
-        var found = await TwemproxyDeploymentValidation.Check("cache", Proxies(new() { [name] = address })).AllAsync();
+        var found = await TwemproxyDeploymentRules.Check("cache", Proxies(new() { [name] = address })).AllAsync();
 
         Assert.StartsWith("Servers[", Assert.Single(found).Argument);
         Assert.DoesNotContain("secret", $"{found[0]}");
@@ -118,7 +118,7 @@ public sealed class BuildingBlockTests
     [Fact]
     public async Task TwemproxyDeployment_NothingSet_IsRefusedAtOnce()
     {
-        var found = await TwemproxyDeploymentValidation.Check("cache", new() { Servers = [] }).AllAsync();
+        var found = await TwemproxyDeploymentRules.Check("cache", new() { Servers = [] }).AllAsync();
 
         Assert.Equal(["Password", "Proxy.Image", "Servers"], found.Select(finding => finding.Argument));
     }

@@ -82,7 +82,7 @@ public sealed class SlipTests
     {
         var args = Variants.Default();
         args.Proxy.Replicas = 0;
-        Assert.Equal(["RI2003 Proxy.Replicas"], TwemproxyValidation.Check("cache", args).Places());
+        Assert.Equal(["RI2003 Proxy.Replicas"], TwemproxyPoolRules.Check("cache", args).Places());
 
         var run = await ProxyRun.OfAsync(Variants.Default());
         var spec = ProxyRun.Map(run.Mocks.InputsOf("cache-proxy")["spec"]);

@@ -7,12 +7,12 @@ public sealed class ValidationTests
     [Fact]
     public void CheckShape_EverythingWrong_SaysAllOfIt() => Snapshots.CheckText(
         "twemproxy-impossible-shape",
-        string.Join('\n', TwemproxyValidation.Check("A-name-that-is-longer-than-pods-can-hold", Wrong())));
+        string.Join('\n', TwemproxyPoolRules.Check("A-name-that-is-longer-than-pods-can-hold", Wrong())));
 
     [Fact]
     public void CheckShape_NoPools_SaysSo() => Assert.Equal(
         ["RI2021 Pools"],
-        TwemproxyValidation.Check("cache", new TwemproxyPoolArgs { Pools = [], Proxy = { Image = "a:1" } }).Places());
+        TwemproxyPoolRules.Check("cache", new TwemproxyPoolArgs { Pools = [], Proxy = { Image = "a:1" } }).Places());
 
     [Fact]
     public async Task Declare_ImpossibleShape_DeclaresNothing()
@@ -46,7 +46,7 @@ public sealed class ValidationTests
     [Fact]
     public async Task Check_EveryInputWrong_SaysAllOfIt() => Snapshots.CheckText(
         "twemproxy-everything-wrong",
-        string.Join('\n', await TwemproxyValidation.Check("cache", new TwemproxyPoolArgs
+        string.Join('\n', await TwemproxyPoolRules.Check("cache", new TwemproxyPoolArgs
         {
             Namespace = "My Space",
             Image = "redis",
@@ -76,7 +76,7 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_RiskyPools_SayWhatIsAtRisk() => Snapshots.CheckText(
         "twemproxy-warnings",
-        string.Join('\n', TwemproxyValidation.Warn("cache", new TwemproxyPoolArgs
+        string.Join('\n', TwemproxyPoolRules.Warn("cache", new TwemproxyPoolArgs
         {
             Pools =
             [
@@ -98,8 +98,8 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_ScenarioAndCache_SayNothingButThatItIsNfs()
     {
-        Assert.Empty(TwemproxyValidation.Warn("cache", Variants.Scenario()));
-        Assert.Empty(TwemproxyValidation.Warn("cache", new TwemproxyPoolArgs
+        Assert.Empty(TwemproxyPoolRules.Warn("cache", Variants.Scenario()));
+        Assert.Empty(TwemproxyPoolRules.Warn("cache", new TwemproxyPoolArgs
         {
             Pools =
             [

@@ -77,7 +77,7 @@ public sealed class ZookeeperEnsembleTests
     [Fact]
     public void CheckShape_EverythingWrong_SaysAllOfIt() => Snapshots.CheckText(
         "zookeeper-impossible-shape",
-        string.Join('\n', ZookeeperValidation.Check("A-name", new ZookeeperEnsembleArgs
+        string.Join('\n', ZookeeperRules.Check("A-name", new ZookeeperEnsembleArgs
         {
             Servers = 4,
             Storage = new RedisStorage.Claims { RetentionPolicy = RedisRetentionPolicy.Delete },
@@ -88,7 +88,7 @@ public sealed class ZookeeperEnsembleTests
     [Fact]
     public async Task Check_EveryInputWrong_SaysAllOfIt() => Snapshots.CheckText(
         "zookeeper-everything-wrong",
-        string.Join('\n', await ZookeeperValidation.Check("zk", new ZookeeperEnsembleArgs
+        string.Join('\n', await ZookeeperRules.Check("zk", new ZookeeperEnsembleArgs
         {
             Namespace = "My Space",
             Image = "zookeeper",
@@ -118,7 +118,7 @@ public sealed class ZookeeperEnsembleTests
     }
 
     private static IEnumerable<string> Warnings(ZookeeperEnsembleArgs args) =>
-        ZookeeperValidation.Warn("zk", args).Places();
+        ZookeeperRules.Warn("zk", args).Places();
 
     private static object? Template(ClusterRun run) =>
         ((IDictionary)run.Mocks.InputsOf("zk-server")["spec"]!)["template"];

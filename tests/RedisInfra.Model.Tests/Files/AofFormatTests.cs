@@ -41,12 +41,12 @@ public sealed class AofFormatTests
     [Fact]
     public void Check_EarlierPartOrManifest_CannotBeRepaired()
     {
-        Assert.Equal(new FileCheck("4 of 31 bytes of 1 can't be read"), Check($"{Set}*3|", Set));
-        Assert.Equal(new FileCheck("1 is missing"), Check(null, Set));
+        Assert.Equal(new FileIntegrity("4 of 31 bytes of 1 can't be read"), Check($"{Set}*3|", Set));
+        Assert.Equal(new FileIntegrity("1 is missing"), Check(null, Set));
         Assert.StartsWith("the manifest", AofFormat.Check("file 1 se", _ => null, true).Damage);
     }
 
-    private static FileCheck Check(string? first, string last, bool loadsTruncated = true) => AofFormat.Check(
+    private static FileIntegrity Check(string? first, string last, bool loadsTruncated = true) => AofFormat.Check(
         "file 1 seq 1 type b\nfile 0 seq 1 type h\nfile 2 seq 2 type i\n",
         name => (name == "2" ? last : first) is { } text ? new MemoryStream(Bytes(text)) : null, loadsTruncated);
 

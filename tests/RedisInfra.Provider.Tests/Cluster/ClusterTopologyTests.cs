@@ -154,7 +154,7 @@ public sealed class ClusterTopologyTests
     [InlineData("127.0.0.1:4711", 4711)]
     [InlineData("4711", 4711)]
     public void EngineWatch_FindsTheEnginesAddress(string arg, int port) =>
-        Assert.Equal(port, EngineWatch.AddressIn(["--logtostderr", arg])!.Port);
+        Assert.Equal(port, EngineWatcher.AddressIn(["--logtostderr", arg])!.Port);
 
     [Fact]
     public async Task EngineWatch_EngineGone_Cancels()
@@ -163,7 +163,7 @@ public sealed class ClusterTopologyTests
         listener.Start();
         var port = ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
         using var gone = new CancellationTokenSource();
-        await using var watch = EngineWatch.Start([$"127.0.0.1:{port}"], gone, TimeProvider.System);
+        await using var watch = EngineWatcher.Start([$"127.0.0.1:{port}"], gone, TimeProvider.System);
         Assert.False(gone.IsCancellationRequested);
 
         listener.Stop();

@@ -148,7 +148,7 @@ public sealed class DeadNodeTests
     public async Task Guard_NodeDiesDuringTheWork_StopsTheWorkAndSaysWhatWasDone()
     {
         var settings = new KubernetesSettings("prod", null, null, null, KeepsPvcs: true);
-        var nodes = new NodeCheck(_environment with { Time = new HastyTime() }, settings, "cache");
+        var nodes = new NodeGuard(_environment with { Time = new HastyTime() }, settings, "cache");
         Task WorkAsync(CancellationToken stop)
         {
             LoseNodeOf("cache-0");

@@ -157,10 +157,10 @@ internal sealed class MigrationLock : INodes
             _admitted[(check.Member.Name, check.Connection.Number)] = true;
         return others;
 
-        async Task<MemberCheck> NameConnectionAsync(Member member) =>
+        async Task<MemberConnections> NameConnectionAsync(Member member) =>
             new(member, await _nodes.SetConnectionNameAsync(member, _name, cancellationToken), []);
 
-        async Task<MemberCheck> AddOthersAsync(MemberCheck check) =>
+        async Task<MemberConnections> AddOthersAsync(MemberConnections check) =>
             check with { Others = await ListOtherRunsAsync(check.Member, check.Connection, cancellationToken) };
     }
 
@@ -217,10 +217,11 @@ internal sealed class MigrationLock : INodes
             + "Allow +client|setname and +client|list for the configured user");
     }
 
-    private static async Task<List<MemberCheck>> SkipUnreachableAsync(IEnumerable<Task<MemberCheck>> checks) =>
-        [.. (await Task.WhenAll(checks.Select(TryAsync))).OfType<MemberCheck>()];
+    private static async Task<List<MemberConnections>> SkipUnreachableAsync(
+        IEnumerable<Task<MemberConnections>> checks) =>
+        [.. (await Task.WhenAll(checks.Select(TryAsync))).OfType<MemberConnections>()];
 
-    private static async Task<MemberCheck?> TryAsync(Task<MemberCheck> check)
+    private static async Task<MemberConnections?> TryAsync(Task<MemberConnections> check)
     {
         try
         {
@@ -241,7 +242,7 @@ internal sealed class MigrationLock : INodes
             + $"{others.MaxBy(other => other.Idle)!.Kill} closes it at once."));
 
     /// <summary>This run's connection to a member, and the connections of other runs to that member.</summary>
-    private sealed record MemberCheck(Member Member, NamedConnection Connection, OtherRun[] Others);
+    private sealed record MemberConnections(Member Member, NamedConnection Connection, OtherRun[] Others);
 
     /// <summary>A connection of another run.</summary>
     private sealed record OtherRun(Member Member, NamedClient Client)

@@ -285,7 +285,7 @@ public sealed class RingMover(
 
     private static async Task VerifyAsync(RingContext context, CancellationToken cancellationToken)
     {
-        var reports = await new RingVerifier(context.Nodes, context.Change).RunAsync(cancellationToken);
+        var reports = await new RingKeyCheck(context.Nodes, context.Change).RunAsync(cancellationToken);
         var wrong = reports.Where(report => report.MisplacedKeys > 0).ToImmutableArray();
         if (wrong.IsEmpty)
             return;

@@ -26,7 +26,7 @@ internal sealed class RingPreflight(RingContext context, bool? usesNewRing)
             throw new DiagnosticException(RefusalOf(doubt));
 
         var servers = context.Members.Zip(infos, RingMoveServer.From);
-        var refusals = RingMoveChecks.Refusals(context.Change, [.. servers], isResumed ? null : load);
+        var refusals = RingMoveRules.Refusals(context.Change, [.. servers], isResumed ? null : load);
         var loss = isResumed ? null : RingLosses.MisplacedKeys(context.Where, context.Change, load);
         if (loss is not null && context.Options.Consent.Refusal(loss) is { } lacksConsent)
             refusals = refusals.Add(lacksConsent);

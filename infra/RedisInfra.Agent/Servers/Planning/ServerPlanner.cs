@@ -30,7 +30,8 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     /// The host of another server that is the master and has the data; null if no such server is known.
     /// </param>
     public ServerDecision Next(
-        ServerObservation server, ServerState state, FileCheck? check, Func<DataFiles> files, string? copy = null) =>
+        ServerObservation server, ServerState state, FileIntegrity? check, Func<DataFiles> files,
+        string? copy = null) =>
         server switch
         {
             ServerObservation.Waiting waiting when waiting.Process == state.Process =>
@@ -70,7 +71,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
 
     /// <summary>Reading all files takes time, so it is only done if there is a reason to suspect damage.</summary>
     private static ServerDecision PlanStart(
-        ServerObservation server, ServerState state, FileCheck? check, DataFiles files, string? copy)
+        ServerObservation server, ServerState state, FileIntegrity? check, DataFiles files, string? copy)
     {
         if (files.IsAofOutdated)
             return new(ServerStep.SetAofAside, "the append-only file was switched off, and the snapshot is newer");

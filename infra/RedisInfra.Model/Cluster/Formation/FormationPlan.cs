@@ -22,7 +22,7 @@ public static class FormationPlan
     public static FormationResult Plan(ObservedCluster observed, DesiredCluster desired)
     {
         FormationInvariants.CheckEntry(observed, desired);
-        var denied = FormationChecks.Denied(observed, desired);
+        var denied = FormationRules.Denied(observed, desired);
         if (denied.Length > 0)
             return new FormationResult.Refused(denied);
         var unreachable = observed.Unreachable.ToList();
@@ -40,7 +40,7 @@ public static class FormationPlan
         var refused = FormationRefusals.Find(input);
         if (refused.Length > 0)
             return new FormationResult.Refused(refused);
-        if (FormationChecks.Unsettled(input) is { } reason)
+        if (FormationRules.Unsettled(input) is { } reason)
             return new FormationResult.NotReady(reason);
 
         // Resetting changes ids, so everything else is planned afterwards.
@@ -58,7 +58,7 @@ public static class FormationPlan
         var errors = findings.Where(finding => finding.Severity == Severity.Error).ToList();
         if (errors.Count > 0)
             return new FormationResult.NotReady(Amounts.Clauses(errors.Select(error => $"{error}")));
-        var differences = FormationChecks.Differences(input, findings);
+        var differences = FormationRules.Differences(input, findings);
         return differences.Length == 0 ? new FormationResult.Formed() : new FormationResult.Adopt(differences);
     }
 

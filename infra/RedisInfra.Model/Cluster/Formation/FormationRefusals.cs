@@ -88,7 +88,7 @@ internal static class FormationRefusals
 
     private static bool IsForeign(FormationInput input, NodeRecord record) =>
         input.Observed.ById(record.Id) is null
-        && !FormationChecks.IsLingering(input, record)
+        && !FormationRules.IsLingering(input, record)
         && !FormationPredecessors.Is(input, record);
 
     /// <summary>Reports owners of the same slots that are parts of two clusters.</summary>
@@ -164,7 +164,7 @@ internal static class FormationRefusals
         if (input.IsCovered)
         {
             // While two members claim the same slots, the number of owners is misleading.
-            if (FormationChecks.Contested(input) is null && CheckShardCount(input, owners) is { } wrong)
+            if (FormationRules.Contested(input) is null && CheckShardCount(input, owners) is { } wrong)
                 yield return wrong;
             yield break;
         }

@@ -22,7 +22,7 @@ internal sealed class FillState
 
     /// <param name="today">The present owners.</param>
     /// <param name="owners">The planned owner of each slot so far.</param>
-    /// <param name="costs">The <see cref="KeyChecks.Costs"/>, which mark the slots that can't move.</param>
+    /// <param name="costs">The <see cref="KeySizeRules.Costs"/>, which mark the slots that can't move.</param>
     public FillState(RebalanceInput input, ClusterLoad load, SlotMap today, IEnumerable<int> owners, long[] costs)
     {
         _today = today;

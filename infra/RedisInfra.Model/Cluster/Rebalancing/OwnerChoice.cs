@@ -37,7 +37,7 @@ internal sealed record OwnerChoice(IReadOnlyList<int> Owners, SlotQuotas Quotas)
 
         var state = new FillState(input, load, today, byQuotas.Owners, costs);
         FillBalancer.Improve(input, state);
-        if (!isReshaped && !FillChecks.IsWorthCorrecting(input, ShardFill.Of(input, load, state.Owners)))
+        if (!isReshaped && !FillRules.IsWorthCorrecting(input, ShardFill.Of(input, load, state.Owners)))
             return byQuotas;
 
         return byQuotas with

@@ -21,9 +21,9 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ClusterLoad Load, Ow
 
     public static RebalanceDraft Create(RebalanceInput input, ClusterLoad load)
     {
-        var method = MethodChecks.Choose(input);
+        var method = MethodRules.Choose(input);
         var today = new SlotMap(input.PlannedMasters);
-        var choice = OwnerChoice.Make(input, load, today, KeyChecks.Costs(input, load, method));
+        var choice = OwnerChoice.Make(input, load, today, KeySizeRules.Costs(input, load, method));
         var fill = ShardFill.Of(input, load, choice.Owners);
         return new RebalanceDraft(input, load, choice)
         {
@@ -41,17 +41,17 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ClusterLoad Load, Ow
 
     public ImmutableArray<Diagnostic> Refusals() =>
     [
-        .. QuotaChecks.Refusals(this), .. MemoryChecks.Refusals(this), .. KeyChecks.Refusals(this),
-        .. FunctionChecks.Refusals(this), .. MethodChecks.Refusals(this),
+        .. QuotaRules.Refusals(this), .. MoveMemoryRules.Refusals(this), .. KeySizeRules.Refusals(this),
+        .. FunctionRules.Refusals(this), .. MethodRules.Refusals(this),
     ];
 
     public RebalanceResult.Balanced ToBalanced() =>
-        new() { Target = Target(), Fill = Fill, Warnings = [.. FillChecks.Warnings(this)] };
+        new() { Target = Target(), Fill = Fill, Warnings = [.. FillRules.Warnings(this)] };
 
     public RebalancePlan ToPlan() => new(
-        Moves, FunctionChecks.Copies(this), Method,
-        [.. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
-            .. FillChecks.Warnings(this), .. ShardChecks.Warnings(this)])
+        Moves, FunctionRules.Copies(this), Method,
+        [.. KeySizeRules.Warnings(this), .. MoveMemoryRules.Warnings(this),
+            .. FillRules.Warnings(this), .. ShardRules.Warnings(this)])
     {
         KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters
             .Where((_, i) => Quotas.Counts[i] == 0).Select(master => master.Member)),

@@ -24,7 +24,7 @@ public static class RebalancePlanner
         ObservedCluster observed, ClusterLoad load, OpenSlotCounts counts, RebalanceRequest request)
     {
         RebalanceInvariants.CheckEntry(observed, request);
-        var denied = FormationChecks.Denied(observed, request.Desired);
+        var denied = FormationRules.Denied(observed, request.Desired);
         if (denied.Length > 0)
             return new RebalanceResult.Refused(denied);
         var input = RebalanceInput.Create(observed, request);
@@ -32,19 +32,19 @@ public static class RebalancePlanner
             return new RebalanceResult.NotReady(unreachable);
 
         var scan = ViewScan.From(input);
-        var refused = MembershipChecks.Refusals(input, scan);
+        var refused = MembershipRules.Refusals(input, scan);
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
-        if (MembershipChecks.Unsettled(input, scan) is { } unsettled)
+        if (MembershipRules.Unsettled(input, scan) is { } unsettled)
             return new RebalanceResult.NotReady(unsettled);
         if (OpenSlotPlan.IsOpen(observed))
             return scan.Disputed is { } other ? new RebalanceResult.NotReady(other) : Resume(input, counts);
-        if (OwnershipChecks.Unsettled(input, scan) is { } disputed)
+        if (OwnershipRules.Unsettled(input, scan) is { } disputed)
             return new RebalanceResult.NotReady(disputed);
-        var unowned = OwnershipChecks.Refusals(input);
+        var unowned = OwnershipRules.Refusals(input);
         if (unowned.Length > 0)
             return new RebalanceResult.Refused(unowned);
-        if (OwnershipChecks.NotServing(input) is { } down)
+        if (OwnershipRules.NotServing(input) is { } down)
             return new RebalanceResult.NotReady(down);
         return Moves(input, load);
     }
@@ -61,7 +61,7 @@ public static class RebalancePlanner
         var refused = draft.Refusals();
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
-        if (TaskChecks.UnderWay(draft) is { } tasks)
+        if (TaskRules.UnderWay(draft) is { } tasks)
             return tasks;
         if (draft.Moves.IsEmpty)
             return draft.ToBalanced();

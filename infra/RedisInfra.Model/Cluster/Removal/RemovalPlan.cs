@@ -30,7 +30,7 @@ public static class RemovalPlan
             throw new InvalidOperationException("bug in RedisInfra: the views don't match the request, in order");
         if (request.Leaving.IsEmpty && request.OldShardsByMember.IsEmpty)
             return new RemovalResult.Gone([]);
-        var denied = FormationChecks.Denied(observed, request.Staying);
+        var denied = FormationRules.Denied(observed, request.Staying);
         if (denied.Length > 0)
             return new RemovalResult.Refused(denied);
         var input = RemovalInput.Create(observed, request);
@@ -38,12 +38,12 @@ public static class RemovalPlan
             return new RemovalResult.Gone([.. input.Unreachable.Select(view => view.Member)]);
         if (Unreachable(input) is { } unreachable)
             return new RemovalResult.NotReady(unreachable);
-        var refused = RemovalChecks.Refusals(input);
+        var refused = RemovalRules.Refusals(input);
         if (refused.Length > 0)
             return new RemovalResult.Refused(refused);
-        if (RemovalChecks.Unsettled(input) is { } unsettled)
+        if (RemovalRules.Unsettled(input) is { } unsettled)
             return new RemovalResult.NotReady(unsettled);
-        if (RemovalChecks.Holding(input) is { } view)
+        if (RemovalRules.Holding(input) is { } view)
         {
             return new RemovalResult.NotReady(
                 $"{view.Member.Name} owns no slots any more but still holds {view.KeyCount} key(s)")

@@ -23,7 +23,7 @@ internal sealed class ClientReport
             .ToList();
 
         if (request.Target.Admission is { } admission)
-            new AdmissionCheck(admission).Check(applications, report);
+            new AdmissionRules(admission).Check(applications, report);
         addresses.Check(applications, report);
         new ClientPermissions(request, source, clients).Check(acl, report);
         census.ReportBlindSpots(source, clients, report);

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Takeover.Planning;
 public sealed record SourceAcl(IReadOnlyDictionary<string, SourceUser> Users, ILookup<string, string> Categories)
 {
     /// <summary>Whether a user may run a command now, but not with its new rules.</summary>
-    internal bool Loses(string user, string command, CommandRules newRules)
+    internal bool Loses(string user, string command, CommandPermissions newRules)
     {
         var name = command.ToLowerInvariant();
         // These need no permission, and "null" stands for no command.
@@ -20,7 +20,7 @@ public sealed record SourceAcl(IReadOnlyDictionary<string, SourceUser> Users, IL
     }
 
     /// <summary>The commands that a user may only run with its new rules.</summary>
-    internal IEnumerable<string> Gains(SourceUser old, CommandRules newRules) =>
+    internal IEnumerable<string> Gains(SourceUser old, CommandPermissions newRules) =>
         from command in Categories
         where newRules.Allows(command.Key, command) && !old.Commands.Allows(command.Key, command)
         select command.Key;
@@ -40,7 +40,7 @@ public sealed class SourceUser(string[] words)
     /// <summary>Its permissions, as the setting <c>rules</c> takes them.</summary>
     public string Rules => string.Join(' ', words.Where(IsPermission));
 
-    public CommandRules Commands => field ??= CommandRules.Parse(Rules);
+    public CommandPermissions Commands => field ??= CommandPermissions.Parse(Rules);
 
     /// <summary>Whether it may run every command on every key.</summary>
     public bool IsUnrestricted => Commands.AllowsAll && words.Contains("~*");

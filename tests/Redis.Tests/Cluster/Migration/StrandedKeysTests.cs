@@ -45,7 +45,7 @@ public sealed class StrandedKeysTests : IAsyncLifetime
         var plan = await new Rebalancer(_cluster.Nodes, Even).PlanAsync(_cluster.Token);
         Assert.Equal($"{found}", $"{Assert.Single(Assert.IsType<RebalanceResult.Refused>(plan).Diagnostics)}");
         var failed = await Assert.ThrowsAsync<StoppedException>(
-            () => new ClusterVerifier(_cluster.Nodes, _cluster.Desired(3)).VerifyAsync(_cluster.Token));
+            () => new ClusterCheck(_cluster.Nodes, _cluster.Desired(3)).VerifyAsync(_cluster.Token));
         Assert.Contains("RI3256", failed.Message);
 
         var id = (await _cluster.IdAsync(Owner)).Value;

@@ -26,7 +26,7 @@ public sealed class MemberTunnelTests : IDisposable
             : await PodLikeServers.StartAsync(_deadline.Token);
         await new ClusterFormer(pods.Connections, pods.Desired).FormAsync(_deadline.Token);
 
-        var report = await new ClusterVerifier(pods.Connections, pods.Desired).VerifyAsync(_deadline.Token);
+        var report = await new ClusterCheck(pods.Connections, pods.Desired).VerifyAsync(_deadline.Token);
 
         Assert.Equal(3, report.ShardsWritten);
         await AssertNoClientIsLeftAsync(pods);
@@ -60,7 +60,7 @@ public sealed class MemberTunnelTests : IDisposable
         await new ClusterFormer(connections, pods.Desired).FormAsync(_deadline.Token);
         pods.TunnelDelay = TimeSpan.FromSeconds(8);
 
-        var report = await new ClusterVerifier(connections, pods.Desired).VerifyAsync(_deadline.Token);
+        var report = await new ClusterCheck(connections, pods.Desired).VerifyAsync(_deadline.Token);
 
         Assert.Equal(3, report.ShardsWritten);
     }

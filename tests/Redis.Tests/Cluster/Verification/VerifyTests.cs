@@ -73,7 +73,7 @@ public sealed class VerifyTests(ITestOutputHelper output)
         var options = new VerificationOptions { HealthTimeout = TimeSpan.FromSeconds(1) };
 
         var failed = await Assert.ThrowsAsync<StoppedException>(
-            () => new ClusterVerifier(connections, servers.Desired, options).VerifyAsync(deadline.Token));
+            () => new ClusterCheck(connections, servers.Desired, options).VerifyAsync(deadline.Token));
 
         Assert.Contains("RI3021", failed.Message);
         Assert.Contains("cache-0-0", failed.Message);
@@ -85,7 +85,7 @@ public sealed class VerifyTests(ITestOutputHelper output)
         var options = new FormerOptions { Report = output.WriteLine };
         await new ClusterFormer(connections, servers.Desired, options).FormAsync(cancellationToken);
 
-        var report = await new ClusterVerifier(connections, servers.Desired).VerifyAsync(cancellationToken);
+        var report = await new ClusterCheck(connections, servers.Desired).VerifyAsync(cancellationToken);
 
         Assert.Equal(3, report.ShardsWritten);
         Assert.Empty(ClusterHealth.Check(report.Observed));

@@ -35,11 +35,11 @@ public sealed class StaleLinkTests
     }
 
     [Theory]
-    [InlineData(true, Contents.Keys, ProxyCheck.Stale)]
-    [InlineData(true, Contents.Nothing, ProxyCheck.Unfit)]
-    [InlineData(false, Contents.Keys, ProxyCheck.Unfit)]
+    [InlineData(true, Contents.Keys, ProxyRequest.Stale)]
+    [InlineData(true, Contents.Nothing, ProxyRequest.Unfit)]
+    [InlineData(false, Contents.Keys, ProxyRequest.Unfit)]
     public void ProxyCheck_WithoutALink_OffersOnlyTheDataOfTheSet(bool hasJoined, Contents contents, int answer) =>
         Assert.Equal(
             answer,
-            new ProxyCheck(false, "m1", 1).AnswerOf(s_stale with { HasJoined = hasJoined, Contents = contents }));
+            new ProxyRequest(false, "m1", 1).AnswerOf(s_stale with { HasJoined = hasJoined, Contents = contents }));
 }

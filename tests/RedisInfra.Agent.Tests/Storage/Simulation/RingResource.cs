@@ -138,12 +138,12 @@ internal sealed class RingResource(PoolDeployment pool, UpRun run, int size, int
 
     private async Task RefuseBeforeNewShardsAsync(ClusterConnections connections, RingView view)
     {
-        var reviewer = new RingReviewer(connections, _spec.Where, view);
+        var check = new RingChangeCheck(connections, _spec.Where, view);
         var timing = new RingMoveTiming(IsAfterRollout: true, DeclaredMaxMemory: 0);
         foreach (var move in view.Steps.OfType<RingChangeStep.Move>())
         {
-            var review = await reviewer.ReviewAsync(move, RingMoveMode.Exact, timing, CancellationToken.None);
-            if (review.RefusalsWith(new(run.Consent, Change: "")) is { IsEmpty: false } refusals)
+            var verdict = await check.CheckAsync(move, RingMoveMode.Exact, timing, CancellationToken.None);
+            if (verdict.RefusalsWith(new(run.Consent, Change: "")) is { IsEmpty: false } refusals)
                 throw new DiagnosticException(refusals);
         }
     }

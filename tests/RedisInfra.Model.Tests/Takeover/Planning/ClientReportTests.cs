@@ -116,7 +116,7 @@ public class ClientReportTests
     public void Plan_WhatCannotBeRead_IsUnchecked()
     {
         var byLabels = new ClientAdmission([new(Label("team", "a"), Label("app", "web"))], []);
-        var permissions = new Dictionary<string, CommandRules> { ["app"] = CommandRules.Parse("+get") };
+        var permissions = new Dictionary<string, CommandPermissions> { ["app"] = CommandPermissions.Parse("+get") };
 
         IsUnchecked(new() { AtMaster = null }, "CLIENT LIST");
         IsUnchecked(new() { AtMaster = [From("10.9.0.1")], HasAllPods = false }, "pods of all namespaces");
@@ -133,7 +133,7 @@ public class ClientReportTests
     [InlineData("(~a:* +@admin) -@all", "config|get", true)]
     [InlineData("~*", "config|get", false)]
     public void Allows_Rules_TheLastMatchOfAnySelectorDecides(string rules, string command, bool expected) =>
-        Assert.Equal(expected, CommandRules.Parse(rules).Allows(command, ["admin"]));
+        Assert.Equal(expected, CommandPermissions.Parse(rules).Allows(command, ["admin"]));
 
     private static void Refuses(ProxiedSource source, string text)
     {

@@ -52,7 +52,7 @@ public sealed class RingPlanTextTests
             member => new RingMoveServer(member, "6.2.0") { MaxMemory = 1000, UsedMemory = 999 });
         var samples = Enumerable.Range(1, Shards).Select(keys => new MisplacedKeySample(keys, []));
         var load = Load(change) with { Misplaced = [.. samples] };
-        var refusals = RingMoveChecks.Refusals(change, [.. servers], load);
+        var refusals = RingMoveRules.Refusals(change, [.. servers], load);
         var misplaced = new Consent(Allowed: "", Change: "").Refusal(RingLosses.MisplacedKeys("pool", change, load)!)!;
 
         var message = new DiagnosticException([.. refusals, misplaced]).Message;
