@@ -48,7 +48,7 @@ internal sealed class StackFile
         if (_config.Redis is null)
             _violations.Add(StackFileErrors.NoDeployments, RedisKey, "This key is missing.");
 
-        var reader = new ObjectReader(_violations, RedisKey, _config.Redis);
+        var reader = new SettingsReader(_violations, RedisKey, _config.Redis);
         var deployments = ImmutableArray.CreateBuilder<StackDeployment>();
         foreach (var name in reader.Keys.Order(StringComparer.Ordinal))
         {
@@ -62,10 +62,10 @@ internal sealed class StackFile
         return deployments.ToImmutable();
     }
 
-    private async Task<StackDeployment> ReadAsync(string name, ObjectReader reader)
+    private async Task<StackDeployment> ReadAsync(string name, SettingsReader reader)
     {
-        var word = reader.Word("topology", [.. Topology.All.Select(topology => topology.Word)]);
-        var topology = Topology.All.FirstOrDefault(topology => topology.Word == word) ?? Topology.All[0];
+        var word = reader.Word("topology", [.. StackTopology.All.Select(topology => topology.Word)]);
+        var topology = StackTopology.All.FirstOrDefault(topology => topology.Word == word) ?? StackTopology.All[0];
         var args = topology.Args();
         var version = args is RedisComponentArgs ? Version(reader) : null;
         var deployment = new DeploymentReader(reader, _site with { Version = version });
@@ -79,7 +79,7 @@ internal sealed class StackFile
     /// Reads the version for the default image; null if it isn't set. An image of the deployment, or else an image in
     /// <c>redis-infra:images</c>, takes precedence.
     /// </summary>
-    private static string? Version(ObjectReader reader)
+    private static string? Version(SettingsReader reader)
     {
         if (reader.Text("version") is not { } text)
             return null;
@@ -106,9 +106,9 @@ internal sealed class StackFile
     /// Refuses keys that have no effect because of another key. The component can't check this, because its arguments
     /// don't show which keys were written.
     /// </summary>
-    public static void CheckIdleKeys(ResourceArgs args, ObjectReader reader)
+    public static void CheckIdleKeys(ResourceArgs args, SettingsReader reader)
     {
-        static void Refuse(ObjectReader group, string key, string cause)
+        static void Refuse(SettingsReader group, string key, string cause)
         {
             if (!group.Has(key))
                 return;
@@ -144,7 +144,7 @@ internal sealed class StackFile
     /// Refuses a node port that is used twice. The API server would only notice it when the second Service is created,
     /// after many other objects.
     /// </summary>
-    private static void CheckNodePorts(ObjectReader reader, JsonElement redis)
+    private static void CheckNodePorts(SettingsReader reader, JsonElement redis)
     {
         var ports = NodePortsIn(redis);
         foreach (var sharing in ports.Distinct().GroupBy(entry => entry.Port))
@@ -186,7 +186,7 @@ internal sealed class StackFile
 
     private Dictionary<string, string?> ReadImages()
     {
-        var reader = new ObjectReader(_violations, ImagesKey, _config.Images);
+        var reader = new SettingsReader(_violations, ImagesKey, _config.Images);
         var images = SiteSettings.ImageKeys.ToDictionary(key => key, reader.Text);
         reader.Finish();
         foreach (var (key, image) in images)

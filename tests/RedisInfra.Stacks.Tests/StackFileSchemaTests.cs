@@ -22,7 +22,7 @@ public sealed partial class StackFileSchemaTests
             .Select(file => Path.GetRelativePath(s_root, file)),
     ];
 
-    public static TheoryData<string> Topologies => [.. Topology.All.Select(topology => topology.Word)];
+    public static TheoryData<string> Topologies => [.. StackTopology.All.Select(topology => topology.Word)];
 
     [Fact]
     public void Schema_Always_IsWhatTheArgumentsSay() =>

@@ -59,14 +59,14 @@ internal sealed partial class StackKeys
 
     public StackKeys()
     {
-        var words = Topology.All.Select(topology => (topology.Word, Introduce(topology)));
+        var words = StackTopology.All.Select(topology => (topology.Word, Introduce(topology)));
         TopologyKey = new StackKey(
             "topology", "The kind of deployment: see docs/reference/topologies.md. In a program, it is the class.",
             new Shape.Choice([.. words]))
         {
-            Default = $"`{Topology.All[0].Word}`",
+            Default = $"`{StackTopology.All[0].Word}`",
         };
-        Deployments = [.. Topology.All.Select(Describe)];
+        Deployments = [.. StackTopology.All.Select(Describe)];
     }
 
     /// <summary>The keys outside of <c>redis-infra:redis</c>, which apply to all deployments.</summary>
@@ -96,14 +96,14 @@ internal sealed partial class StackKeys
     }
 
     /// <summary>The first sentence about the component. The others are for programmers.</summary>
-    private string Introduce(Topology topology)
+    private string Introduce(StackTopology topology)
     {
         var args = topology.Args().GetType();
         var component = args.Assembly.GetType(args.FullName![..^"Args".Length], throwOnError: true)!;
         return _docs.Read(component).Split(". ")[0].TrimEnd('.') + ".";
     }
 
-    private Shape.Group Describe(Topology topology)
+    private Shape.Group Describe(StackTopology topology)
     {
         var args = topology.Args();
         _deployment = new Shape.Group(topology.Word) { Keys = { TopologyKey, s_protect } };

@@ -10,7 +10,7 @@ public sealed class WalkSettingsTests
 
     private static readonly StackText s_empty = new("config: { 'redis-infra:redis': {} }");
 
-    public static TheoryData<string> Topologies => [.. Topology.All.Select(topology => topology.Word)];
+    public static TheoryData<string> Topologies => [.. StackTopology.All.Select(topology => topology.Word)];
 
     [Theory]
     [MemberData(nameof(Topologies))]
@@ -26,7 +26,7 @@ public sealed class WalkSettingsTests
     public async Task Value_Always_IsValidInSomeTopology()
     {
         var refusals = new List<(string Change, string? Refusal)>();
-        foreach (var topology in Topology.All.Select(topology => topology.Word))
+        foreach (var topology in StackTopology.All.Select(topology => topology.Word))
         {
             var steps = new Steps(topology, "prod", new Random(1));
             var settings = Setting.AllOf(topology).Where(setting => !setting.IsDirective).ToList();

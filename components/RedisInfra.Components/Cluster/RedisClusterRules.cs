@@ -20,7 +20,7 @@ internal static class RedisClusterRules
         violations.RequireRange(
             "NodeTimeout", args.NodeTimeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
             "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long.");
-        ServerRules.Check(args, name, BackupTopology.Cluster, violations);
+        RedisServerRules.Check(args, name, BackupTopology.Cluster, violations);
         CheckMinReplicas(args, violations);
         CheckMaxUnavailable(args, violations);
         ServiceRules.Check("Service", args.Service, violations);
@@ -42,7 +42,7 @@ internal static class RedisClusterRules
         }
 
         WarnOfAttacks(args, violations);
-        ServerRules.WarnOfStorage(args, violations);
+        RedisServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 

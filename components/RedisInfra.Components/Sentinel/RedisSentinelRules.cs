@@ -16,7 +16,7 @@ internal static class RedisSentinelRules
         CheckMasterName(args.MasterName, violations);
         CheckCounts(args, violations);
         CheckTimes(args, violations);
-        ServerRules.Check(args, name, BackupTopology.Sentinel, violations);
+        RedisServerRules.Check(args, name, BackupTopology.Sentinel, violations);
         ValueRules.Resources(
             "SentinelResources", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
             args.SentinelResources, violations);
@@ -62,7 +62,7 @@ internal static class RedisSentinelRules
         WarnOfAttacks(args, violations);
         // A pool warns once for all of its shards.
         if (args.Pool is null)
-            ServerRules.WarnOfStorage(args, violations);
+            RedisServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 

@@ -13,7 +13,7 @@ internal static class RedisStandaloneRules
         var name = args.Name ?? resourceName;
         var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, name, violations);
-        ServerRules.Check(args, name, BackupTopology.Standalone, violations);
+        RedisServerRules.Check(args, name, BackupTopology.Standalone, violations);
         ServiceRules.Check("Service", args.Service, violations);
         if (args.Workload == RedisStandaloneWorkload.Deployment
             && args.Server.Storage is RedisStorage.Nfs { ExportPerMember: true })
@@ -58,7 +58,7 @@ internal static class RedisStandaloneRules
         }
 
         SecurityWarnings.Check(args, violations);
-        ServerRules.WarnOfStorage(args, violations);
+        RedisServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 }

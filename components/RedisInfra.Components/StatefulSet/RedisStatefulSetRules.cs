@@ -13,8 +13,8 @@ internal static class RedisStatefulSetRules
         ValueRules.ComponentName(name, name, violations);
         violations.RequireRange("Shards", args.Shards, 1, ShardLayout.MaxCount);
         ShardLayout.CheckMaxUnavailable("MaxUnavailable", args.MaxUnavailable, args.Shards, violations);
-        ServerRules.CheckPodsAndPasswords(args, name, violations);
-        ServerRules.Check(args, args.Image, BackupTopology.Twemproxy, violations);
+        RedisServerRules.CheckPodsAndPasswords(args, name, violations);
+        RedisServerRules.Check(args, args.Image, BackupTopology.Twemproxy, violations);
         MonitoringRules.Check(args.Monitoring, violations);
         if (args.Server.Restore is not null)
         {
@@ -32,7 +32,7 @@ internal static class RedisStatefulSetRules
     {
         var violations = new Violations(Where(resourceName));
         SecurityWarnings.Check(args, violations);
-        ServerRules.WarnOfStorage(args, violations);
+        RedisServerRules.WarnOfStorage(args, violations);
         return violations;
     }
 

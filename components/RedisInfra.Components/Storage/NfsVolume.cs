@@ -72,7 +72,7 @@ public sealed class NfsVolume : ComponentResource
         var name = args.Name ?? resourceName;
         if (!Naming.IsLabel(name))
             violations.AddInvalidName(argument: null, name, "It has up to 63 lower-case letters, digits and hyphens.");
-        PodRules.CheckNamespaceAndLabels(args.Namespace, args.Labels, violations);
+        RedisPodRules.CheckNamespaceAndLabels(args.Namespace, args.Labels, violations);
         StorageRules.Check(prefix: "", args.Export(), violations);
         return violations;
     }

@@ -40,14 +40,14 @@ internal static class RingRules
         ShardLayout.CheckMaxUnavailable($"{prefix}MaxUnavailable", pool.MaxUnavailable, pool.Shards, violations);
         violations.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
         CheckRing(prefix, pool, violations);
-        ServerRules.Check(pool, image, BackupTopology.Twemproxy, violations);
+        RedisServerRules.Check(pool, image, BackupTopology.Twemproxy, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static void Warn(TwemproxyServerPoolArgs pool, Violations violations)
     {
         var keepsData = pool.Server.Storage is not RedisStorage.Ephemeral && !pool.Server.Persistence.IsNone;
-        ServerRules.WarnOfStorage(pool, violations);
+        RedisServerRules.WarnOfStorage(pool, violations);
         WarnOfRing(IRedisServer.PoolPrefix(pool.Name), pool, keepsData, violations);
     }
 

@@ -12,7 +12,7 @@ internal static partial class TwemproxyDeploymentRules
         var name = args.Name ?? resourceName;
         var violations = new Violations(Where(resourceName));
         ValueRules.ComponentName(name, $"{name}-proxy", violations);
-        PodRules.Check(args, violations);
+        RedisPodRules.Check(args, violations);
         violations.Check(args.Servers, servers => CheckServers(servers, violations));
         if (args is { Password: null, PasswordSecret: null })
         {

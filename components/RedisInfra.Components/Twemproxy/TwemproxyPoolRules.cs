@@ -20,7 +20,7 @@ internal static class TwemproxyPoolRules
         violations.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
         CheckPorts(args, violations);
         CheckProxy(args.Proxy, violations);
-        ServerRules.CheckPodsAndPasswords(args, name, violations);
+        RedisServerRules.CheckPodsAndPasswords(args, name, violations);
         foreach (var user in RedisUsers.Named(args.Users))
         {
             violations.Add(
@@ -37,7 +37,7 @@ internal static class TwemproxyPoolRules
                 "Remove `Service.NodePort`, and Kubernetes chooses a port for each pool.");
         }
 
-        ServerRules.CheckFeatures(args, name, violations);
+        RedisServerRules.CheckFeatures(args, name, violations);
         return violations;
     }
 

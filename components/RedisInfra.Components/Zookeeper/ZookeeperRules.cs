@@ -62,7 +62,7 @@ internal static class ZookeeperRules
 
         CheckServerServices(args, violations);
         ServiceRules.Check("Service", args.Service, violations);
-        PodRules.Check(args, violations);
+        RedisPodRules.Check(args, violations);
         ValueRules.Image("Image", args.Image, violations);
         ValueRules.AllowDataLoss("AllowDataLoss", args.AllowDataLoss, violations);
         ValueRules.Resources(

@@ -33,7 +33,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     private readonly ClusterFiles _clusterFiles;
     private readonly ClusterPeers _peers;
-    private readonly ClusterActions _actions;
+    private readonly ClusterExecutor _actions;
     private readonly RoleReporter _roles;
     private readonly ClusterRoleWatcher _roleWatcher;
     private readonly ClusterResponder _responder;
@@ -52,7 +52,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = new() { InheritedProcess = Files.State.HasLoaded ? Files.State.Process : null };
         _clusterFiles = Files.Cluster;
         _peers = new ClusterPeers(Files);
-        _actions = new ClusterActions(pod, _clusterFiles, _peers);
+        _actions = new ClusterExecutor(pod, _clusterFiles, _peers);
         _roles = new RoleReporter(Files, Server);
         _roleWatcher = new ClusterRoleWatcher(Files, Server, _peers);
         _responder = new ClusterResponder(

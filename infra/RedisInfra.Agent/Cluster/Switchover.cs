@@ -14,7 +14,7 @@ namespace RedisInfra.Agent.Cluster;
 /// also switches over if it can't write its files, or on request.
 /// </summary>
 internal sealed class Switchover(
-    ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions, LagWatcher lag)
+    ServerFiles files, LocalServer server, ClusterPeers peers, ClusterExecutor actions, LagWatcher lag)
 {
     /// <summary>Longer than an order and a query that time out. The pause ends by itself if the agent fails.</summary>
     private const string PauseMs = "6000";

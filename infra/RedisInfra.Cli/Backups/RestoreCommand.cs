@@ -89,7 +89,7 @@ internal sealed class RestoreCommand(IAnsiConsole console)
         await Target.ShowAsync(console, [deployed.Location], cancellationToken);
         await using var deployment = await LiveDeployment.OpenAsync(deployed, cancellationToken);
         var yes = parsed.GetValue(CommonOptions.Yes);
-        var run = new RestoreRun(console, deployment, restore.InputsFor(deployment.Settings), yes)
+        var run = new RestoreCommandRun(console, deployment, restore.InputsFor(deployment.Settings), yes)
         {
             Backups = deployed.Backups.FirstOrDefault(backups => backups.Name == restore.Name),
         };

@@ -47,7 +47,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         var words = parsed.GetValue(_command) ?? [];
         var (name, location) = await FindAsync(parsed, parsed.GetRequiredValue(_name), cancellationToken);
         await using var client = await location.ConnectAsync(cancellationToken);
-        var target = new Target(name, parsed.GetValue(_pod), parsed.GetValue(_user), parsed.GetValue(_pool));
+        var target = new ConnectTarget(name, parsed.GetValue(_pod), parsed.GetValue(_user), parsed.GetValue(_pool));
         var pods = await DeploymentPods.FindAsync(client, location.Namespace, target, cancellationToken);
         await using var session = await Session.StartAsync(pods, cancellationToken);
         await using var output = Console.OpenStandardOutput();

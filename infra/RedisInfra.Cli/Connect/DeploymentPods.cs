@@ -18,21 +18,21 @@ namespace RedisInfra.Cli.Connect;
 /// Secrets that these pods mount.
 /// </summary>
 internal sealed class DeploymentPods(
-    KubeClient client, string @namespace, Target target, int port, IMemberConnector connector, Login? admin,
+    KubeClient client, string @namespace, ConnectTarget target, int port, IMemberConnector connector, Login? admin,
     Login? user)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
-    public Target Target => target;
+    public ConnectTarget Target => target;
 
     /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">The target or an option is wrong.</exception>
     public static async Task<DeploymentPods> FindAsync(
-        KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
+        KubeClient client, string @namespace, ConnectTarget target, CancellationToken cancellationToken)
     {
         var (pods, port) = await ListAsync(client, @namespace, target, cancellationToken);
         var files = await PodAgent.FilesAsync(client, pods[0], cancellationToken);
         var tunnels = new PodConnector(client, @namespace);
-        if (Target.KindOf(pods[0]) == Target.Twemproxy)
+        if (ConnectTarget.KindOf(pods[0]) == ConnectTarget.Twemproxy)
         {
             // A tunnel ends at 127.0.0.1, where a proxy has no TLS.
             var shared = files["password"].Split('\n')[0] is { Length: > 0 } first ? new Login(null, first) : null;
@@ -91,7 +91,7 @@ internal sealed class DeploymentPods(
     }
 
     private static async Task<(List<V1Pod> Pods, int Port)> ListAsync(
-        KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
+        KubeClient client, string @namespace, ConnectTarget target, CancellationToken cancellationToken)
     {
         var pods = await client.ListAsync<V1Pod>(@namespace, CommonLabels.OwnSelector, cancellationToken);
         return target.Among(@namespace, pods);

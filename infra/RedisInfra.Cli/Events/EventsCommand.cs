@@ -45,7 +45,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
     {
         // No setting of a stack file is as long as a day, so their durations lack that unit.
         var isInDays = text.EndsWith('d');
-        if (Durations.TryParse(isInDays ? $"{text[..^1]}h" : text, out var period) && period > TimeSpan.Zero)
+        if (DurationText.TryParse(isInDays ? $"{text[..^1]}h" : text, out var period) && period > TimeSpan.Zero)
             return isInDays ? period * TimeSpan.HoursPerDay : period;
         throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
             "--since", $"\"{text}\" isn't a length of time.", remedy: "Use a value such as 30m, 12h or 7d."));

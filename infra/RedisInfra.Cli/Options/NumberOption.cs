@@ -50,7 +50,7 @@ internal sealed class NumberOption(string name, string description, string helpN
         if (text is null)
             return null;
 
-        if (Durations.TryParse(text, out var duration) && IsInRange(duration.TotalSeconds))
+        if (DurationText.TryParse(text, out var duration) && IsInRange(duration.TotalSeconds))
             return duration;
 
         Refuse(text, string.Create(CultureInfo.InvariantCulture,

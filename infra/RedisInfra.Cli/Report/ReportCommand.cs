@@ -61,7 +61,7 @@ internal sealed class ReportCommand(IAnsiConsole console)
         archive.Add("events.json", EventsView.ToJson(timeline));
         foreach (var gap in timeline.Gaps.Where(gap => gap.Kind == GapKind.Unread))
             archive.Gaps.Add($"the events of {gap.Source.QualifiedPod}: {gap.Reason}");
-        await ReportReader.ReadAsync(deployments, records.All, archive, cancellationToken);
+        await BugReportReader.ReadAsync(deployments, records.All, archive, cancellationToken);
 
         archive.Save(path);
         console.WriteLine($"Wrote {path}. It has no Secrets, passwords or values of keys.");

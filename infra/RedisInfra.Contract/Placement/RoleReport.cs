@@ -11,7 +11,7 @@ namespace RedisInfra.Contract.Placement;
 /// <param name="Id">The member's node id.</param>
 /// <param name="MasterId">The node id of the member's master; null for a master.</param>
 /// <param name="Slots">The number of slots that the member owns.</param>
-public sealed record RoleReport(string Id, string? MasterId, int Slots, KeySample Keys)
+public sealed record RoleReport(string Id, string? MasterId, int Slots, KeyCountSample Keys)
 {
     /// <summary>Null if the place is unknown.</summary>
     public Place? Place { get; init; }
@@ -33,7 +33,7 @@ public sealed record RoleReport(string Id, string? MasterId, int Slots, KeySampl
     {
         var isMaster = info.Text("role") == "master";
         var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
-        var keys = new KeySample(info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
+        var keys = new KeyCountSample(info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
         return new(self.Id.Value, self.Master?.Value, self.Slots.Count, keys)
         {
             IsConnected = isMaster ? ReplicaLink.IsClusterUp(info) : ReplicaLink.CanReplaceMaster(info, pingSeconds),

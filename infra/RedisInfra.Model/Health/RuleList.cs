@@ -12,7 +12,7 @@ internal static class RuleList
     [
         (SuccessorRules.Find, Situation.Replaced),
         (ObjectRules.Find, Situation.NotReplaced),
-        (RestoreRules.Find, Situation.NotReplaced),
+        (UnfinishedRestoreRules.Find, Situation.NotReplaced),
         (GapRules.Find, Situation.NotReplaced),
         (StoppedRules.Find, Situation.Stopped),
         // A server that its peers can't reach comes before the pods, because its replicas are unready for that.

@@ -150,7 +150,7 @@ public abstract record ServerData
         public SlotSet Slots { get; init; } = SlotSet.Empty;
 
         /// <summary>The number of the server's keys at its offset.</summary>
-        internal KeySample SampleKeys() =>
+        internal KeyCountSample SampleKeys() =>
             new(ReplicationId, Offset, Summary.Keys, HasOneDatabase: Summary.LastDatabase == 0);
     }
 }

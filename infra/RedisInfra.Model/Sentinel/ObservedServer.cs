@@ -47,5 +47,5 @@ public sealed record ObservedServer(string Endpoint)
     public bool IsReplicaOf(ObservedServer master) => !IsMaster
         && (Follows == master.Endpoint || (IsLinkUp && ReplicationId == master.ReplicationId));
 
-    internal KeySample SampleKeys() => new(ReplicationId, Offset, Keys, HasOneDatabase: false);
+    internal KeyCountSample SampleKeys() => new(ReplicationId, Offset, Keys, HasOneDatabase: false);
 }

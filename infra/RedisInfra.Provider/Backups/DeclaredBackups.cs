@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>The backups that a BackupCheck declares.</summary>
-internal sealed class DeclaredBackups(Inputs<BackupCheckSpec> inputs)
+internal sealed class DeclaredBackups(SpecInputs<BackupCheckSpec> inputs)
 {
     public BackupCheckSpec Spec => inputs.Spec;
 

@@ -26,7 +26,7 @@ internal sealed record RestoreInputs(RestoreSpec Spec, KubernetesSettings Kubern
 
     public KubeObjectRef RecordRef => new("v1", "Secret", Job.Namespace, Job.Name);
 
-    public static RestoreInputs From(Inputs<RestoreSpec> inputs)
+    public static RestoreInputs From(SpecInputs<RestoreSpec> inputs)
     {
         var job = inputs.Require<JsonNode>(nameof(DataImport.Args.Job));
         return new(inputs.Spec, inputs.Kubernetes, new(inputs.Kubernetes.Namespace, inputs.Spec.Name, job));

@@ -1,7 +1,7 @@
 using System.Reflection;
 using Pulumi;
 using RedisInfra.Components;
-using Topology = RedisInfra.Stacks.Topology;
+using RedisInfra.Stacks;
 
 namespace RedisInfra.Provider.Construction;
 
@@ -12,7 +12,7 @@ internal sealed record Component(Type ArgsType, Func<string, ResourceArgs, Viola
 {
     public static IReadOnlyList<Component> All { get; } =
     [
-        .. Topology.All.Select(topology => new Component(topology.Args().GetType(), topology.Check)),
+        .. StackTopology.All.Select(topology => new Component(topology.Args().GetType(), topology.Check)),
         Block<NfsVolumeArgs>(NfsVolume.Check),
         Block<RedisStatefulSetArgs>(RedisStatefulSetRules.Check),
         Block<TwemproxyDeploymentArgs>(TwemproxyDeploymentRules.Check),

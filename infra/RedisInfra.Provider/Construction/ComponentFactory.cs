@@ -51,7 +51,7 @@ internal static class ComponentFactory
     {
         var subject = $"{component.Type.Name} \"{request.Name}\"";
         var violations = new Violations(subject);
-        var keys = new ObjectReader(violations, Root, inputs.Json);
+        var keys = new SettingsReader(violations, Root, inputs.Json);
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
         var args = (ResourceArgs)Activator.CreateInstance(component.ArgsType)!;
         reader.Fill(args);

@@ -23,7 +23,7 @@ internal static class FieldManagerUpdate
         select found;
 
     public static async Task RunAsync(
-        ProviderEnvironment environment, Inputs<Declaration> inputs, Observation observation,
+        ProviderEnvironment environment, SpecInputs<Declaration> inputs, Observation observation,
         CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);

@@ -41,7 +41,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     private readonly FootprintReport _footprint = new(environment, log);
 
     protected override Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<Declaration>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<Declaration>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken) =>
         _footprint.WriteAsync(request, cancellationToken);
 
@@ -51,7 +51,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
 
     /// <summary>The Preflight has already reported the findings, so they only cause an update here.</summary>
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         if (await recorder.IsOutdatedAsync(inputs.Kubernetes, cancellationToken))
             return true;
@@ -68,10 +68,10 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         return hasWork || lacksHoldCheck || hasOtherReleases || hasNewObjects;
     }
 
-    protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>
+    protected override Task PreviewAsync(Change<SpecInputs<Declaration>> change, CancellationToken cancellationToken) =>
         _finalBackups.PreviewAsync(change.Urn, change.Inputs.Kubernetes, BackupsOfRemovedPools(change));
 
-    protected override async Task RunAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<SpecInputs<Declaration>> change, CancellationToken cancellationToken)
     {
         if (change.Inputs.Spec.IsStopped)
             await WaitForPodsToEndAsync(change, cancellationToken);
@@ -115,7 +115,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         await recorder.CompleteAsync(kubernetes, cancellationToken);
     }
 
-    protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    protected override async Task RemoveAsync(
+        Urn urn, SpecInputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         RefuseStillDeclared(urn, inputs.Kubernetes);
         var record = new ReleaseRecord(environment, inputs.Kubernetes);
@@ -125,7 +126,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     }
 
     /// <summary>Pulumi doesn't wait for the pods to end. Pods that remain fail the check that follows.</summary>
-    private async Task WaitForPodsToEndAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
+    private async Task WaitForPodsToEndAsync(
+        Change<SpecInputs<Declaration>> change, CancellationToken cancellationToken)
     {
         var wait = new Wait("the pods to end", change.TimeoutOr(s_stopTimeout), s_pollInterval, environment.Time);
         var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
@@ -170,10 +172,10 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         }
     }
 
-    private static FinalBackup[] BackupsOf(Inputs<Declaration>? inputs) =>
+    private static FinalBackup[] BackupsOf(SpecInputs<Declaration>? inputs) =>
         inputs?.Find<FinalBackup[]>(FinalBackup.InputName) ?? [];
 
-    private static IEnumerable<FinalBackup> BackupsOfRemovedPools(Change<Inputs<Declaration>> change) =>
+    private static IEnumerable<FinalBackup> BackupsOfRemovedPools(Change<SpecInputs<Declaration>> change) =>
         FinalBackup.OfRemovedPools(BackupsOf(change.OldInputs), BackupsOf(change.Inputs));
 
     /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
@@ -193,7 +195,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     }
 
     /// <summary>The scheduler may have crowded new pods, and an empty volume is the easiest to replace.</summary>
-    private Task WarnOfSinglePointsAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    private Task WarnOfSinglePointsAsync(Urn urn, SpecInputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         if (inputs.Spec.Redundancy is not { } redundancy || !redundancy.MustSurvive(FailureDomainKind.Node))
             return Task.CompletedTask;
@@ -220,11 +222,11 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             finding.Level != HealthLevel.Ok && finding.Message.Is(HealthErrors.SinglePointOfFailure);
     }
 
-    private Task<Observation> ObserveAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken) =>
+    private Task<Observation> ObserveAsync(SpecInputs<Declaration> inputs, CancellationToken cancellationToken) =>
         new DeploymentObserver(environment, inputs.Kubernetes).ObserveObjectsAsync(inputs.Spec, cancellationToken);
 
     private async Task<DeploymentHealth> EvaluateAsync(
-        Inputs<Declaration> inputs, Observation observation, CancellationToken cancellationToken)
+        SpecInputs<Declaration> inputs, Observation observation, CancellationToken cancellationToken)
     {
         var health = DeploymentHealth.Evaluate(inputs.Spec, observation);
         var unready = health.Findings.Where(finding => finding.Message.Is(HealthErrors.PodNotReady))

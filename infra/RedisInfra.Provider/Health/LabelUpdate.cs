@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Health;
 internal static class LabelUpdate
 {
     public static async Task RunAsync(
-        ProviderEnvironment environment, Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
+        ProviderEnvironment environment, Change<SpecInputs<Declaration>> change, CancellationToken cancellationToken)
     {
         var settings = change.Inputs.Kubernetes;
         var keys = settings.Labels.Keys.Union(change.OldInputs?.Kubernetes.Labels.Keys ?? []);

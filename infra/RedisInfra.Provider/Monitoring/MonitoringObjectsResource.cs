@@ -22,7 +22,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(15);
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<MonitoringObjectsSpec>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<MonitoringObjectsSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         var bag = request.NewInputs.Remove(MonitoringManifests.ServedName);
@@ -48,7 +48,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
 
     /// <summary>Finds objects that were edited. Missing objects are found by a refresh.</summary>
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
     {
         if (!inputs.CreatedObjects.Any())
             return false;
@@ -68,7 +68,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// that the check found.
     /// </summary>
     protected override async Task RunAsync(
-        Change<Inputs<MonitoringObjectsSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<MonitoringObjectsSpec>> change, CancellationToken cancellationToken)
     {
         var created = await ApplyAsync(change.Urn, change.Inputs, CreatedIn(change.OldOutputs), cancellationToken);
         change.Outputs[MonitoringManifests.ServedName] = PropertyValues.Texts(created);
@@ -119,7 +119,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private Task<ImmutableArray<string>?> QueryServedAsync(
-        Urn urn, Inputs<MonitoringObjectsSpec> inputs, bool exists, CancellationToken cancellationToken) =>
+        Urn urn, SpecInputs<MonitoringObjectsSpec> inputs, bool exists, CancellationToken cancellationToken) =>
         environment.AskAsync<ImmutableArray<string>?>(
             s_queryTimeout,
             async cancellationToken =>
@@ -133,7 +133,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(
-        IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
+        IKubeClient client, SpecInputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
     {
         var served = ImmutableArray.CreateBuilder<string>();
         foreach (var kind in inputs.Kinds)
@@ -145,7 +145,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         return served.ToImmutable();
     }
 
-    private static Diagnostic? Missing(Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<string> served)
+    private static Diagnostic? Missing(SpecInputs<MonitoringObjectsSpec> inputs, ImmutableArray<string> served)
     {
         var missing = inputs.Kinds.Select(kind => kind.ServedAs).Except(served).ToList();
         if (missing.Count == 0)
@@ -159,7 +159,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private async Task<ImmutableArray<string>> ApplyAsync(
-        Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<KubeObjectRef> old,
+        Urn urn, SpecInputs<MonitoringObjectsSpec> inputs, ImmutableArray<KubeObjectRef> old,
         CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
@@ -186,7 +186,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// Refuses to adopt an object that something else created. Our object may exist already when a run was killed.
     /// </summary>
     private static async Task RefuseForeignAsync(
-        Urn urn, IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
+        Urn urn, IKubeClient client, SpecInputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
         if (await client.GetAsync(declared, cancellationToken) is not { } found)
@@ -200,7 +200,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private static async Task RemoveAsync(
-        IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
+        IKubeClient client, SpecInputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
         if (!await client.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
@@ -223,7 +223,7 @@ internal static class MonitoringManifests
     /// </summary>
     public const string ServedName = "served";
 
-    extension(Inputs<MonitoringObjectsSpec> inputs)
+    extension(SpecInputs<MonitoringObjectsSpec> inputs)
     {
         /// <summary>The name of the component in messages.</summary>
         public string Where => $"monitoring of \"{inputs.Spec.Component}\"";

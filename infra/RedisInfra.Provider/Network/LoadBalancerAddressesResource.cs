@@ -20,7 +20,7 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     protected override async Task RunAsync(
-        Change<Inputs<LoadBalancerAddressesSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<LoadBalancerAddressesSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var services = inputs.Spec.Services.Keys.Order(StringComparer.Ordinal).ToList();
@@ -41,7 +41,7 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     }
 
     private async Task<string> WaitAsync(
-        Change<Inputs<LoadBalancerAddressesSpec>> change, IKubeClient client, string service,
+        Change<SpecInputs<LoadBalancerAddressesSpec>> change, IKubeClient client, string service,
         CancellationToken cancellationToken)
     {
         var timeout = change.TimeoutOr(s_timeout);
@@ -66,7 +66,7 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     }
 
     private static async Task<V1Service?> ReadAsync(
-        Inputs<LoadBalancerAddressesSpec> inputs, IKubeClient client, string service,
+        SpecInputs<LoadBalancerAddressesSpec> inputs, IKubeClient client, string service,
         CancellationToken cancellationToken)
     {
         try
@@ -81,7 +81,7 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     }
 
     /// <summary>The name of a Service in messages.</summary>
-    private static string Where(Inputs<LoadBalancerAddressesSpec> inputs, string service) =>
+    private static string Where(SpecInputs<LoadBalancerAddressesSpec> inputs, string service) =>
         $"Service \"{inputs.Kubernetes.Namespace}/{service}\"";
 
     /// <summary>

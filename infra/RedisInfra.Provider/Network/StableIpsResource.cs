@@ -20,7 +20,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     : Resource<Components.StableIps, StableIpsSpec>
 {
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<StableIpsSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var list = await GetOwnAsync(client, inputs, inputs.List, cancellationToken);
@@ -29,7 +29,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         return isListEdited || !inputs.Outdated(IpsIn(list), services).IsEmpty;
     }
 
-    protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(
+        Change<SpecInputs<StableIpsSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
@@ -44,7 +45,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         });
     }
 
-    protected override Task RemoveAsync(Urn urn, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+    protected override Task RemoveAsync(
+        Urn urn, SpecInputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
             client => ActAsync(inputs, "deleted", async () =>
@@ -55,7 +57,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
-    private Task WarnLeftAsync(Urn urn, Inputs<StableIpsSpec> inputs, FailureReason why)
+    private Task WarnLeftAsync(Urn urn, SpecInputs<StableIpsSpec> inputs, FailureReason why)
     {
         var warning = KubernetesErrors.ObjectsLeftBehind.At(
             inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why.Text}.",
@@ -65,7 +67,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
-        IKubeClient client, Change<Inputs<StableIpsSpec>> change, string pod, string? listedIp,
+        IKubeClient client, Change<SpecInputs<StableIpsSpec>> change, string pod, string? listedIp,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
@@ -88,7 +90,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
-        IKubeClient client, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+        IKubeClient client, SpecInputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         client.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
 
     private static Dictionary<string, string> IpsIn(JsonObject? list) => list?.SecretTexts().ToDictionary() ?? [];
@@ -97,7 +99,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     /// Reads an object; null if it doesn't exist. Throws if the object doesn't belong to this resource.
     /// </summary>
     private static async Task<JsonObject?> GetOwnAsync(
-        IKubeClient client, Inputs<StableIpsSpec> inputs, KubeObjectRef address,
+        IKubeClient client, SpecInputs<StableIpsSpec> inputs, KubeObjectRef address,
         CancellationToken cancellationToken)
     {
         var found = await client.GetAsync(address, cancellationToken);
@@ -110,7 +112,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     private static string? IpOf(JsonObject? service) => service?.As<V1Service>().Spec?.ClusterIP;
 
-    private static Task ActAsync(Inputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
+    private static Task ActAsync(SpecInputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
         KubernetesFailures.ExplainAsync(inputs.Where, $"The Services of the members couldn't be {verb}", act);
 }
 
@@ -119,7 +121,7 @@ internal static class StableIpsObjects
 {
     private const string Label = "redisinfra.io/listed-in";
 
-    extension(Inputs<StableIpsSpec> inputs)
+    extension(SpecInputs<StableIpsSpec> inputs)
     {
         /// <summary>The name of this resource in messages.</summary>
         public string Where => $"IPs in \"{inputs.Kubernetes.Namespace}/{inputs.Spec.Name}\"";
@@ -134,7 +136,7 @@ internal static class StableIpsObjects
 
         public bool Owns(JsonObject found) => (string?)found["metadata"]?["labels"]?[Label] == inputs.Spec.Name;
 
-        public bool HasLabelsOf(Inputs<StableIpsSpec>? other) =>
+        public bool HasLabelsOf(SpecInputs<StableIpsSpec>? other) =>
             other is not null && inputs.Spec.Labels.ToHashSet().SetEquals(other.Spec.Labels);
 
         /// <summary>The pods whose Service is missing, differs from the declared one, or isn't in the Secret.</summary>

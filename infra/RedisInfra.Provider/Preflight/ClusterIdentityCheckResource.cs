@@ -14,7 +14,7 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
     : Resource<Components.ClusterIdentityCheck, ClusterIdentityCheckSpec>
 {
     protected override async Task RunAsync(
-        Change<Inputs<ClusterIdentityCheckSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<ClusterIdentityCheckSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var mark = new KubeObjectRef("v1", "ConfigMap", inputs.Kubernetes.Namespace, inputs.Spec.Mark);

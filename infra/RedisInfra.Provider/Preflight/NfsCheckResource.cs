@@ -53,7 +53,8 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         }
     }
 
-    protected override async Task PreviewAsync(Change<Inputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
+    protected override async Task PreviewAsync(
+        Change<SpecInputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
     {
         var untried = TrialsOf(change).SelectMany(exports => exports).Select(export => export.LocationOf("")).ToList();
         if (untried.Count > 0)
@@ -61,7 +62,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         await ReportUnusedAsync(change);
     }
 
-    protected override async Task RunAsync(Change<Inputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<SpecInputs<NfsCheckSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var check = new NfsExportCheck(environment, log, change.Urn, inputs.Kubernetes, inputs.Spec);
@@ -92,13 +93,13 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
     /// <summary>
     /// The servers of an adopted deployment already use their exports, and a quota may have no room for a test pod.
     /// </summary>
-    private static IReadOnlyList<IReadOnlyList<DeclaredExport>> TrialsOf(Change<Inputs<NfsCheckSpec>> change)
+    private static IReadOnlyList<IReadOnlyList<DeclaredExport>> TrialsOf(Change<SpecInputs<NfsCheckSpec>> change)
     {
         var isAdoption = change.OldInputs is null && LostState.IsAdopted(change.Inputs.Kubernetes);
         return isAdoption ? [] : change.Inputs.Spec.TrialsSince(change.OldInputs?.Spec);
     }
 
-    private Task ReportUnusedAsync(Change<Inputs<NfsCheckSpec>> change)
+    private Task ReportUnusedAsync(Change<SpecInputs<NfsCheckSpec>> change)
     {
         var (old, declared) = (change.OldInputs?.Spec, change.Inputs.Spec);
         var unused = (old?.Locations ?? []).Except(declared.Locations).Except(declared.CorrectedSince(old))

@@ -18,7 +18,7 @@ namespace RedisInfra.Provider.Preflight;
 /// redisinfra:index:Preflight: comes before all other objects of a component. Its check makes sure that the cluster has
 /// what those objects need, and its state records what was already checked. It creates the namespace on request, but
 /// never deletes the namespace, because that would delete the PVCs and everything else in it. The Preflight is deleted
-/// last, together with all <see cref="Leftovers"/>.
+/// last, together with all <see cref="LeftoverObjects"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Preflight, PreflightSpec>
@@ -49,7 +49,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     }
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<PreflightSpec>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<PreflightSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         var bag = request.NewInputs.Remove(ForcedUpdate.Name);
@@ -84,7 +84,8 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed };
     }
 
-    protected override async Task RunAsync(Change<Inputs<PreflightSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(
+        Change<SpecInputs<PreflightSpec>> change, CancellationToken cancellationToken)
     {
         var needs = DeploymentNeeds.From(change.Inputs.Bag);
         var old = change.OldInputs is null ? null : DeploymentNeeds.From(change.OldInputs.Bag);
@@ -110,9 +111,10 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     }
 
     protected override async Task RemoveAsync(
-        Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken)
+        Urn urn, SpecInputs<PreflightSpec> inputs, CancellationToken cancellationToken)
     {
-        await new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
+        await new LeftoverObjects(environment, log)
+            .DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
         await FormerSets.ReportPvcsAsync(environment, log, urn, inputs.Bag, cancellationToken);
     }
 

@@ -17,7 +17,7 @@ namespace RedisInfra.Provider.Removal;
 /// The last guard of the pods of one StatefulSet with data. Pulumi deletes such a StatefulSet without its pods, so they
 /// serve until they are deleted here (ADR 0038).
 /// </summary>
-internal sealed class PodKeeper(ProviderEnvironment environment, EngineLog log, Inputs<VolumesSpec> inputs)
+internal sealed class PodKeeper(ProviderEnvironment environment, EngineLog log, SpecInputs<VolumesSpec> inputs)
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(250);
 

@@ -31,7 +31,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})";
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         if (failures.Count > 0)
@@ -114,7 +114,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// Repeats the review, because Check passes when the servers are unreachable, and isn't allowed to start a test
     /// pod.
     /// </summary>
-    protected override async Task RunAsync(Change<Inputs<DataCheckSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(
+        Change<SpecInputs<DataCheckSpec>> change, CancellationToken cancellationToken)
     {
         Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
         var phase = StopPhases.Between(change.OldOutputs, change.Inputs.Bag);
@@ -164,7 +165,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// the assignment any more.
     /// </summary>
     protected override async Task RemoveAsync(
-        Urn urn, Inputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
+        Urn urn, SpecInputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
     {
         if (FolderAssigner.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
             return;

@@ -17,7 +17,7 @@ namespace RedisInfra.Provider.Rollout;
 /// gets the budget, and only then the pod gets its new revision. So an interrupted update finds it again.
 /// </summary>
 internal sealed class InPlaceWork(
-    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
+    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<SpecInputs<RolloutSpec>> change)
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed record FoundMove(PodMove Move, V1Pod Pod, ImmutableArray<V1Pod> Group);
 
 /// <summary>Finds the pods of a Rollout that <see cref="PodMovePlan"/> would move.</summary>
-internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<RolloutSpec> inputs, RolloutPods pods)
+internal sealed class MoveFinder(ProviderEnvironment environment, SpecInputs<RolloutSpec> inputs, RolloutPods pods)
 {
     /// <summary>The first moves; none while a pod is missing or not ready, or if the nodes may not be read.</summary>
     /// <param name="limit">The most moves to return. The server of each of these pods is asked for its role.</param>

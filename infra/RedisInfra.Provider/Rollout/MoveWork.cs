@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Rollout;
 /// Each pod is tried once in a run.
 /// </summary>
 internal sealed class MoveWork(
-    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
+    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<SpecInputs<RolloutSpec>> change)
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 

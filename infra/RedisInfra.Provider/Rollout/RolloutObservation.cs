@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>The StatefulSets and pods that a Rollout's selector matches, and what follows from them.</summary>
 internal sealed record RolloutObservation(
-    Inputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
+    SpecInputs<RolloutSpec> Inputs, IReadOnlyList<V1StatefulSet> AllSets, IReadOnlyList<V1Pod> AllPods,
     PodRevisions Revisions, ResizeSupport Support)
 {
     private readonly Dictionary<string, string> _digests = Inputs.Digests;

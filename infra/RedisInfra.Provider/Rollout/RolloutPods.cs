@@ -16,7 +16,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Observes the pods of a Rollout, deletes them, and waits for them.</summary>
-internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<RolloutSpec> inputs, IKubeClient client)
+internal sealed class RolloutPods(ProviderEnvironment environment, SpecInputs<RolloutSpec> inputs, IKubeClient client)
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_creationTimeout = TimeSpan.FromSeconds(10);
@@ -43,7 +43,7 @@ internal sealed class RolloutPods(ProviderEnvironment environment, Inputs<Rollou
     public LaggingReplicas Lagging { get; } = new(environment, client);
 
     public static async Task<RolloutPods> OpenAsync(
-        ProviderEnvironment environment, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
+        ProviderEnvironment environment, SpecInputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
         environment, inputs, await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <inheritdoc cref="SetsAsync" path="/exception"/>

@@ -22,7 +22,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     private const string Postponed = "Pods that haven't crashed only restart when an up finds all pods again.";
 
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<RolloutSpec> inputs, CancellationToken cancellationToken)
     {
         var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var observed = await pods.ObserveAsync(cancellationToken);
@@ -34,7 +34,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         return await finder.FindAsync(observed, limit: 1, pinned: [], cancellationToken) is [_, ..];
     }
 
-    protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
+    protected override Task PreviewAsync(Change<SpecInputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
         return environment.TryAsync(
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
@@ -89,7 +89,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             why => log.UncheckedUnlessNewAsync(change, "the pods that restart", why), cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<SpecInputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
         var pods = await RolloutPods.OpenAsync(environment, change.Inputs, cancellationToken);
         var observed = await pods.ObserveAsync(cancellationToken);
@@ -133,7 +133,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     /// <summary>Other StatefulSets aren't waited for, because a later step may repair their pods.</summary>
     private async Task AwaitChangedSetsAsync(
-        Change<Inputs<RolloutSpec>> change, RolloutPods pods, IReadOnlyList<AbsentPod> absent,
+        Change<SpecInputs<RolloutSpec>> change, RolloutPods pods, IReadOnlyList<AbsentPod> absent,
         CancellationToken cancellationToken)
     {
         var observed = await pods.ObserveAsync(cancellationToken);
@@ -162,7 +162,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     private static IEnumerable<string> ChangedSets(Dictionary<string, string> generations, PropertyBag oldOutputs) =>
         generations.ExceptBy(oldOutputs.Read<string[]>(AwaitedOutput) ?? [], set => set.Value).Select(set => set.Key);
 
-    private async Task PreviewGrowthAsync(Change<Inputs<RolloutSpec>> change, IReadOnlyList<RolloutPod> growing)
+    private async Task PreviewGrowthAsync(Change<SpecInputs<RolloutSpec>> change, IReadOnlyList<RolloutPod> growing)
     {
         if (growing.Count == 0)
             return;
@@ -171,7 +171,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     }
 
     private async Task PreviewMovesAsync(
-        Change<Inputs<RolloutSpec>> change, RolloutPods pods, RolloutObservation observed,
+        Change<SpecInputs<RolloutSpec>> change, RolloutPods pods, RolloutObservation observed,
         IEnumerable<RolloutPod> outdated, CancellationToken cancellationToken)
     {
         var finder = new MoveFinder(environment, change.Inputs, pods);
@@ -187,14 +187,14 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     }
 
     private async Task<IReadOnlyList<AbsentPod>> FindAbsentAsync(
-        Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) =>
+        SpecInputs<RolloutSpec> inputs, CancellationToken cancellationToken) =>
         (await NodesOf(inputs).FindAsync(cancellationToken)).Where(pod => IsOwn(inputs, pod)).Confirmed();
 
-    private NodeGuard NodesOf(Inputs<RolloutSpec> inputs) =>
+    private NodeGuard NodesOf(SpecInputs<RolloutSpec> inputs) =>
         new(environment, inputs.Kubernetes, Where(inputs)) { Selector = inputs.Spec.Pods };
 
-    private static bool IsOwn(Inputs<RolloutSpec> inputs, AbsentPod pod) =>
+    private static bool IsOwn(SpecInputs<RolloutSpec> inputs, AbsentPod pod) =>
         pod.StatefulSet is { } set && inputs.Spec.Workloads.Contains(set);
 
-    private static string Where(Inputs<RolloutSpec> inputs) => $"restart of \"{inputs.Spec.Deployment}\"";
+    private static string Where(SpecInputs<RolloutSpec> inputs) => $"restart of \"{inputs.Spec.Deployment}\"";
 }

@@ -16,7 +16,7 @@ namespace RedisInfra.Provider.Rollout;
 /// and ends when its replacements are. <see cref="PodDeleter"/> switches each master over first.
 /// </summary>
 internal sealed class RolloutWork(
-    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
+    ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<SpecInputs<RolloutSpec>> change)
 {
     /// <summary>The most pods that a message names.</summary>
     public const int MaxPodsInPlan = 12;

@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>The StatefulSets that the inputs of a Rollout declare.</summary>
 internal static class RolloutWorkloads
 {
-    extension(Inputs<RolloutSpec> inputs)
+    extension(SpecInputs<RolloutSpec> inputs)
     {
         /// <summary>The digest of each pod template, by its StatefulSet. A preview may not know all of them.</summary>
         public Dictionary<string, string> Digests =>

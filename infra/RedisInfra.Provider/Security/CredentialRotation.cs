@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Security;
 /// start read the Secret by themselves, and so do the pods of a node that returns.
 /// </summary>
 internal sealed class CredentialRotation(
-    ProviderEnvironment environment, IKubeClient client, Inputs<CredentialsSpec> inputs)
+    ProviderEnvironment environment, IKubeClient client, SpecInputs<CredentialsSpec> inputs)
 {
     /// <summary>The time limit for the pods. A kubelet may take almost two minutes to write a new Secret.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
@@ -36,7 +36,7 @@ internal sealed class CredentialRotation(
     /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
     /// <param name="current">The current content of the Secret.</param>
     /// <returns>A refusal, or the failure of a ready server if no server answers; otherwise null.</returns>
-    public async Task<PodAnswer?> CheckAsync(CredentialsContent current, CancellationToken cancellationToken)
+    public async Task<PodAnswer?> CheckAsync(CredentialFiles current, CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);
         foreach (var (file, lines) in inputs.Content.Users)
@@ -55,7 +55,7 @@ internal sealed class CredentialRotation(
             }
         }
 
-        foreach (var (file, lines) in inputs.Content.Files.Where(file => CredentialsContent.IsSettings(file.Key)))
+        foreach (var (file, lines) in inputs.Content.Files.Where(file => CredentialFiles.IsSettings(file.Key)))
         {
             var old = current.Files.GetValueOrDefault(file, "").Split('\n');
             var changed = string.Join('\n', lines.Split('\n').Except(old));
@@ -180,7 +180,7 @@ internal sealed class CredentialRotation(
 
         // The kubelet never updates a volume that lacks a key. The same update deletes these pods later.
         bool IsOfRemovedPool(V1Pod pod) => PodAgent.AccessSecrets(pod).SelectMany(secret => secret.Files)
-            .Any(file => CredentialsContent.IsSettings(file.Key) && !files.ContainsKey(file.Key));
+            .Any(file => CredentialFiles.IsSettings(file.Key) && !files.ContainsKey(file.Key));
     }
 }
 

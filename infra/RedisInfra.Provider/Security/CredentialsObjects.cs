@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Security;
 /// <summary>The Secret that the inputs of Credentials declare.</summary>
 internal static class CredentialsObjects
 {
-    extension(Inputs<CredentialsSpec> inputs)
+    extension(SpecInputs<CredentialsSpec> inputs)
     {
         /// <summary>The address of the Secret.</summary>
         public KubeObjectRef Secret =>
@@ -20,11 +20,11 @@ internal static class CredentialsObjects
         public string Where => $"Secret \"{inputs.Secret.Namespace}/{inputs.Secret.Name}\"";
 
         /// <summary>The declared content.</summary>
-        public CredentialsContent Content =>
+        public CredentialFiles Content =>
             new(Sorted(inputs, nameof(Args.Users)), Sorted(inputs, nameof(Args.Files)));
 
         /// <summary>The Secret with this content.</summary>
-        public JsonObject With(CredentialsContent content)
+        public JsonObject With(CredentialFiles content)
         {
             var secret = inputs.Secret.With(JsonSerializer.SerializeToNode(inputs.Spec.Labels)!, "data", content.Data);
             secret["type"] = "Opaque";
@@ -32,6 +32,6 @@ internal static class CredentialsObjects
         }
     }
 
-    private static ImmutableSortedDictionary<string, string> Sorted(Inputs<CredentialsSpec> inputs, string name) =>
+    private static ImmutableSortedDictionary<string, string> Sorted(SpecInputs<CredentialsSpec> inputs, string name) =>
         (inputs.Find<Dictionary<string, string>>(name) ?? []).ToImmutableSortedDictionary(StringComparer.Ordinal);
 }

@@ -42,7 +42,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// is rolled back.
     /// </summary>
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var found = await client.GetAsync(inputs.Secret, cancellationToken);
@@ -53,7 +53,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
 
     /// <returns>Whether an update has to revert a change, or to ask a server again.</returns>
     private async Task<bool> ReportManualChangesAsync(
-        Urn urn, IKubeClient client, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+        Urn urn, IKubeClient client, SpecInputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
     {
         var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
         var drift = ServerDrift.From(answers);
@@ -63,7 +63,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     }
 
     protected override async Task PreviewAsync(
-        Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<CredentialsSpec>> change, CancellationToken cancellationToken)
     {
         if (change.OldInputs is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
             return;
@@ -85,7 +85,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     }
 
     protected override Task RunAsync(
-        Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken) => ActAsync(
+        Change<SpecInputs<CredentialsSpec>> change, CancellationToken cancellationToken) => ActAsync(
         change.Inputs, "written", async () =>
         {
             var inputs = change.Inputs;
@@ -105,7 +105,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 RefuseLockout(change, current, credentials.Absent);
             }
 
-            List<CredentialsContent> steps = [.. current?.StepsTo(inputs.Content) ?? [inputs.Content]];
+            List<CredentialFiles> steps = [.. current?.StepsTo(inputs.Content) ?? [inputs.Content]];
             var revision = inputs.Content.Revision;
             var isUnchanged = current?.Revision == revision && change.OldInputs?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
@@ -127,22 +127,24 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 await log.WarnAsync(change.Urn, credentials.Absent.Warning(inputs.Where, LateArrival).ToString());
         });
 
-    protected override Task RemoveAsync(Urn urn, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken) =>
+    protected override Task RemoveAsync(
+        Urn urn, SpecInputs<CredentialsSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
         {
             var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
             await client.DeleteAsync(inputs.Secret, cancellationToken);
         });
 
-    private static async Task<CredentialsContent?> ReadContentAsync(
-        IKubeClient client, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+    private static async Task<CredentialFiles?> ReadContentAsync(
+        IKubeClient client, SpecInputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
     {
         var secret = await client.GetAsync(inputs.Secret, cancellationToken);
-        return secret is null ? null : CredentialsContent.Read(secret, inputs.Content.Users.Keys);
+        return secret is null ? null : CredentialFiles.Read(secret, inputs.Content.Users.Keys);
     }
 
     /// <summary>The Preflight reports an unreachable cluster, and the update repeats this check.</summary>
-    private Task PreviewAbsentPodsAsync(Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken) =>
+    private Task PreviewAbsentPodsAsync(
+        Change<SpecInputs<CredentialsSpec>> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
             async deadline =>
@@ -165,7 +167,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// step, which locks nobody out, and which applies the settings.
     /// </summary>
     private static void RefuseLockout(
-        Change<Inputs<CredentialsSpec>> change, CredentialsContent? current, IReadOnlyList<AbsentPod> absent)
+        Change<SpecInputs<CredentialsSpec>> change, CredentialFiles? current, IReadOnlyList<AbsentPod> absent)
     {
         var hasNotBegun = current?.Revision == change.OldInputs?.Content.Revision;
         if (absent.Count > 0 && hasNotBegun && NeedsAllPods(change, current))
@@ -173,10 +175,10 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     }
 
     /// <summary>After an interrupted change, an absent pod may have the old content or the current content.</summary>
-    private static bool NeedsAllPods(Change<Inputs<CredentialsSpec>> change, CredentialsContent? current)
+    private static bool NeedsAllPods(Change<SpecInputs<CredentialsSpec>> change, CredentialFiles? current)
     {
-        CredentialsContent?[] earlier = [current, change.OldInputs?.Content];
-        return earlier.OfType<CredentialsContent>().Any(content => content.NeedsAllPods(change.Inputs.Content));
+        CredentialFiles?[] earlier = [current, change.OldInputs?.Content];
+        return earlier.OfType<CredentialFiles>().Any(content => content.NeedsAllPods(change.Inputs.Content));
     }
 
     /// <summary>
@@ -184,7 +186,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// server would start any more.
     /// </summary>
     private static async Task CheckAsync(
-        Inputs<CredentialsSpec> inputs, CredentialRotation credentials, CredentialsContent current,
+        SpecInputs<CredentialsSpec> inputs, CredentialRotation credentials, CredentialFiles current,
         CancellationToken cancellationToken)
     {
         if (await credentials.CheckAsync(current, cancellationToken) is not { } answer)
@@ -207,7 +209,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// the last successful update: this resource comes before the workloads, whose update may repair those pods.
     /// </summary>
     private async Task RequireConfirmationAsync(
-        Change<Inputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
+        Change<SpecInputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
     {
         var isDeclaredAsBefore = change.OldInputs?.Content.Revision == change.Inputs.Content.Revision;
         // The first step of a rollback still contains what the pod has refused, so a refusal is expected there.
@@ -237,7 +239,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             remedy: isDeclaredAsBefore ? "Find out why. Running up again continues." : null));
     }
 
-    private static async Task ActAsync(Inputs<CredentialsSpec> inputs, string verb, Func<Task> act)
+    private static async Task ActAsync(SpecInputs<CredentialsSpec> inputs, string verb, Func<Task> act)
     {
         try
         {

@@ -18,7 +18,7 @@ internal sealed class ExistingPasswordResource(ProviderEnvironment environment, 
     private const string EarlierName = "earlier";
 
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<ExistingPasswordSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<ExistingPasswordSpec> inputs, CancellationToken cancellationToken)
     {
         var plan = await PlanAsync(inputs, inputs.Spec, request.OldOutputs, cancellationToken);
         if (plan.Passwords != AppliedIn(request.OldOutputs))
@@ -31,7 +31,7 @@ internal sealed class ExistingPasswordResource(ProviderEnvironment environment, 
     }
 
     protected override async Task PreviewAsync(
-        Change<Inputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken)
     {
         var plan = await environment.AskAsync(
             Timeouts.Preview, deadline => PlanAsync(change, deadline),
@@ -43,18 +43,18 @@ internal sealed class ExistingPasswordResource(ProviderEnvironment environment, 
     }
 
     protected override async Task RunAsync(
-        Change<Inputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken) =>
+        Change<SpecInputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken) =>
         await ApplyAsync(change, await PlanAsync(change, cancellationToken));
 
     private static AppliedPasswords? AppliedIn(PropertyBag outputs) =>
         outputs.Text(CurrentName) is { } current ? new(current, outputs.Text(EarlierName) ?? "") : null;
 
     private Task<ExistingPasswordPlan> PlanAsync(
-        Change<Inputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken) =>
+        Change<SpecInputs<ExistingPasswordSpec>> change, CancellationToken cancellationToken) =>
         PlanAsync(change.Inputs, change.OldInputs?.Spec, change.OldOutputs, cancellationToken);
 
     private async Task<ExistingPasswordPlan> PlanAsync(
-        Inputs<ExistingPasswordSpec> inputs, ExistingPasswordSpec? oldSpec, PropertyBag oldOutputs,
+        SpecInputs<ExistingPasswordSpec> inputs, ExistingPasswordSpec? oldSpec, PropertyBag oldOutputs,
         CancellationToken cancellationToken)
     {
         var spec = inputs.Spec;
@@ -70,7 +70,7 @@ internal sealed class ExistingPasswordResource(ProviderEnvironment environment, 
         return ExistingPasswordPlanner.Plan(secret.DisplayName, spec, hasRun ? (oldSpec!, applied!) : null, value);
     }
 
-    private async Task ApplyAsync(Change<Inputs<ExistingPasswordSpec>> change, ExistingPasswordPlan plan)
+    private async Task ApplyAsync(Change<SpecInputs<ExistingPasswordSpec>> change, ExistingPasswordPlan plan)
     {
         if (plan.Passwords is not { } passwords)
             throw new DiagnosticException(plan.Finding!);

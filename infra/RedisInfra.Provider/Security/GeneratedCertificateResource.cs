@@ -47,7 +47,7 @@ internal sealed class GeneratedCertificateResource(
     }
 
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
     {
         var lacksCopy = false;
         if (inputs.KubernetesOrNull is not null)
@@ -63,7 +63,7 @@ internal sealed class GeneratedCertificateResource(
 
     /// <summary>Reports if the update replaces the CA, or keeps a CA that has expired or expires soon.</summary>
     protected override async Task PreviewAsync(
-        Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
         // If outputs that stay were unknown, the preview would show a change of each Secret that contains them.
         var spec = change.Inputs.Spec;
@@ -97,7 +97,7 @@ internal sealed class GeneratedCertificateResource(
     }
 
     protected override async Task RunAsync(
-        Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
         if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
             change = change with { OldOutputs = CertificateCopy.Read(copy, change.Inputs.Kubernetes) };
@@ -139,18 +139,18 @@ internal sealed class GeneratedCertificateResource(
     }
 
     protected override Task RemoveAsync(
-        Urn urn, Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        Urn urn, SpecInputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         inputs.KubernetesOrNull is { } settings
             ? copies.ForgetAsync(settings, CertificateCopy.Key, cancellationToken) : Task.CompletedTask;
 
     private async Task<string?> FindCopyAsync(
-        Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        SpecInputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         inputs.KubernetesOrNull is { } settings
             ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
 
     /// <summary>The outputs of the predecessor, whose CA then counts as the CA of the declared revision.</summary>
     private async Task<PropertyBag?> FindInheritedAsync(
-        Inputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
+        SpecInputs<GeneratedCertificateSpec> inputs, CancellationToken cancellationToken)
     {
         if (inputs.Spec.Predecessor is not { } predecessor)
             return null;
@@ -163,7 +163,7 @@ internal sealed class GeneratedCertificateResource(
     }
 
     /// <summary>The current or the next CA, if it was created for this revision; otherwise null.</summary>
-    private static KeyPair? FindCa(Change<Inputs<GeneratedCertificateSpec>> change, string? revision)
+    private static KeyPair? FindCa(Change<SpecInputs<GeneratedCertificateSpec>> change, string? revision)
     {
         var old = change.OldOutputs;
         if (!change.IsNew && old.Text(CertificateCopy.Revision) == revision)
@@ -172,14 +172,14 @@ internal sealed class GeneratedCertificateResource(
         return isPrepared ? new(Text(old, "nextCaCertificate"), Text(old, "nextCaPrivateKey")) : null;
     }
 
-    private static bool KeepsCa(Change<Inputs<GeneratedCertificateSpec>> change) => !change.IsNew
+    private static bool KeepsCa(Change<SpecInputs<GeneratedCertificateSpec>> change) => !change.IsNew
         && change.OldOutputs.Text(CertificateCopy.Revision) == change.Inputs.Spec.Revision;
 
     /// <summary>
     /// Whether the old certificate still serves, given that its CA stays. Another kubeconfig, for example, updates the
     /// resource, but needs no new certificate.
     /// </summary>
-    private bool KeepsCertificate(Change<Inputs<GeneratedCertificateSpec>> change)
+    private bool KeepsCertificate(Change<SpecInputs<GeneratedCertificateSpec>> change)
     {
         var spec = change.Inputs.Spec;
         if (change.OldInputs?.Spec is not { } old)

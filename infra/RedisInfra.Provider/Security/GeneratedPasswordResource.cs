@@ -17,14 +17,14 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
     private const string ResultName = "result";
 
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken)
     {
         var copy = await copies.FindAsync(inputs.Kubernetes, inputs.Spec.Key, cancellationToken);
         return copy != request.OldOutputs.Text(ResultName);
     }
 
     protected override Task PreviewAsync(
-        Change<Inputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
     {
         if (change.OldOutputs.Find(ResultName) is { } password)
             change.Outputs[ResultName] = password;
@@ -32,7 +32,7 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
     }
 
     protected override async Task RunAsync(
-        Change<Inputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
+        Change<SpecInputs<GeneratedPasswordSpec>> change, CancellationToken cancellationToken)
     {
         var key = change.Inputs.Spec.Key;
         var settings = change.Inputs.Kubernetes;
@@ -47,6 +47,6 @@ internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLo
     }
 
     protected override Task RemoveAsync(
-        Urn urn, Inputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken) =>
+        Urn urn, SpecInputs<GeneratedPasswordSpec> inputs, CancellationToken cancellationToken) =>
         copies.ForgetAsync(inputs.Kubernetes, inputs.Spec.Key, cancellationToken);
 }

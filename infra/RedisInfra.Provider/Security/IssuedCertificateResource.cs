@@ -25,7 +25,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>Refuses a cluster without cert-manager. A cluster that doesn't answer is asked again later.</summary>
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<IssuedCertificateSpec>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<IssuedCertificateSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         if (inputs is null)
@@ -41,7 +41,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>Finds a Certificate or a Secret that was deleted.</summary>
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var exists = await IsServedAsync(client, inputs, cancellationToken)
@@ -51,7 +51,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
     }
 
     protected override Task RunAsync(
-        Change<Inputs<IssuedCertificateSpec>> change, CancellationToken cancellationToken) =>
+        Change<SpecInputs<IssuedCertificateSpec>> change, CancellationToken cancellationToken) =>
         ActAsync(change.Inputs, "issued", async () =>
         {
             var inputs = change.Inputs;
@@ -66,7 +66,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
 
     /// <summary>Also deletes the Secret: it contains a private key, and cert-manager would leave it behind.</summary>
     protected override Task RemoveAsync(
-        Urn urn, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        Urn urn, SpecInputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
         {
             var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
@@ -76,7 +76,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         });
 
     private async Task<CertificateFact> WaitAsync(
-        Change<Inputs<IssuedCertificateSpec>> change, IKubeClient client, CancellationToken cancellationToken)
+        Change<SpecInputs<IssuedCertificateSpec>> change, IKubeClient client, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var limit = change.TimeoutOr(s_issueTimeout);
@@ -110,21 +110,21 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             .Select(condition => ((string?)condition?["message"])?.TrimEnd('.')).FirstOrDefault();
 
     private static Task<bool> IsServedAsync(
-        IKubeClient client, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        IKubeClient client, SpecInputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         client.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
 
-    private static Diagnostic NotServed(Inputs<IssuedCertificateSpec> inputs) => KubernetesErrors.MissingFeature.At(
+    private static Diagnostic NotServed(SpecInputs<IssuedCertificateSpec> inputs) => KubernetesErrors.MissingFeature.At(
         inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",
         remedy: "Install cert-manager, or remove tls.issuer: the deployment then has a CA of its own.");
 
-    private static Task ActAsync(Inputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act) =>
+    private static Task ActAsync(SpecInputs<IssuedCertificateSpec> inputs, string verb, Func<Task> act) =>
         KubernetesFailures.ExplainAsync(inputs.Where, $"The certificate couldn't be {verb}", act);
 }
 
 /// <summary>The objects that the inputs of an IssuedCertificate declare.</summary>
 internal static class IssuedCertificateObjects
 {
-    extension(Inputs<IssuedCertificateSpec> inputs)
+    extension(SpecInputs<IssuedCertificateSpec> inputs)
     {
         public KubeObjectRef Certificate => KubeObjectRef.FromManifest(inputs.Spec.Certificate);
 

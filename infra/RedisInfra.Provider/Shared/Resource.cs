@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Shared;
 /// <typeparam name="TSpec">The spec record among the inputs.</typeparam>
 /// <typeparam name="TInputs">The type in which the subclass gets the spec and the other inputs.</typeparam>
 /// <param name="combine">Creates that type from inputs that are known.</param>
-internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec>, TInputs> combine) : IResource
+internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<SpecInputs<TSpec>, TInputs> combine) : IResource
     where TDeclaration : CustomResource where TInputs : class
 {
     public ObjectSchema Schema { get; } = ObjectSchema.For<TDeclaration>();
@@ -128,7 +128,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
         try
         {
-            return combine(new Inputs<TSpec>(bag, other ?? PropertyBag.Empty));
+            return combine(new SpecInputs<TSpec>(bag, other ?? PropertyBag.Empty));
         }
         catch (DiagnosticException exception)
         {
@@ -196,5 +196,6 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 }
 
 /// <summary>A resource that works with its inputs as they are.</summary>
-internal abstract class Resource<TDeclaration, TSpec>() : Resource<TDeclaration, TSpec, Inputs<TSpec>>(inputs => inputs)
+internal abstract class Resource<TDeclaration, TSpec>()
+    : Resource<TDeclaration, TSpec, SpecInputs<TSpec>>(inputs => inputs)
     where TDeclaration : CustomResource;

@@ -29,7 +29,7 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
     public KubernetesSettings RequireKubernetes() =>
         Kubernetes ?? throw InputValues.Invalid("kubernetes", "The value is missing.");
 
-    public static TopologyInputs<TSpec> From(Inputs<TSpec> inputs)
+    public static TopologyInputs<TSpec> From(SpecInputs<TSpec> inputs)
     {
         var domain = inputs.Find<string>(nameof(TopologyArgs.Domain));
         var access = new ClusterAccess
@@ -50,7 +50,7 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
     /// The login on the other side of an update; null if there is none. During an update, servers accept the old login
     /// first, and the new login later.
     /// </summary>
-    private static Login? OtherLogin(Inputs<TSpec> inputs)
+    private static Login? OtherLogin(SpecInputs<TSpec> inputs)
     {
         var password = inputs.FindOther<string>(nameof(TopologyArgs.Password));
         return password is null ? null : new Login(inputs.FindOther<string>(nameof(TopologyArgs.Username)), password);

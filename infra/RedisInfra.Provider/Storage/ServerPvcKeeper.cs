@@ -117,6 +117,6 @@ internal sealed record ServerPvc(
     }
 
     /// <summary>Null if a StatefulSet creates the PVCs.</summary>
-    public static ServerPvc? From(Inputs<VolumesSpec> inputs) =>
+    public static ServerPvc? From(SpecInputs<VolumesSpec> inputs) =>
         inputs.Spec.HasSet ? null : new(inputs.Spec.Claims.Single(), inputs.Kubernetes, inputs.Spec.Labels!);
 }

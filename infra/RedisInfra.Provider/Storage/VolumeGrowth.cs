@@ -31,7 +31,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports what will be done.</summary>
-    public async Task ReportAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
+    public async Task ReportAsync(Urn urn, SpecInputs<VolumesSpec> inputs, ExpansionPlan plan)
     {
         foreach (var group in plan.PvcsToGrow.GroupBy(pair => (pair.Pvc.Requested, pair.Size)))
         {
@@ -67,7 +67,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     public async Task RunAsync(
-        Change<Inputs<VolumesSpec>> change, IKubeClient client, ExpansionPlan plan,
+        Change<SpecInputs<VolumesSpec>> change, IKubeClient client, ExpansionPlan plan,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
@@ -121,7 +121,8 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         }
     }
 
-    private static string SetOf(Inputs<VolumesSpec> inputs) => $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
+    private static string SetOf(SpecInputs<VolumesSpec> inputs) =>
+        $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
 
     private static string Format(List<ObservedPvc> pvcs) => Amounts.List(pvcs.Select(Format));
 

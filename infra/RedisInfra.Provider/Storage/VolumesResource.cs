@@ -24,16 +24,17 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     private readonly ServerPvcKeeper _keeper = new(environment, log);
 
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken) =>
+        DiffRequest request, SpecInputs<VolumesSpec> inputs, CancellationToken cancellationToken) =>
         ServerPvc.From(inputs) is { } pvc && !await _keeper.ExistsAsync(pvc, cancellationToken);
 
-    protected override async Task PreviewAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    protected override async Task PreviewAsync(
+        Change<SpecInputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
         if (!change.IsNew && ServerPvc.From(change.Inputs) is { } pvc)
             await _keeper.PreviewAsync(change.Urn, pvc, cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<SpecInputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
         if (change.OldInputs is { } old)
             await new PodKeeper(environment, log, change.Inputs).RefuseUndrainedAsync(old.Spec, cancellationToken);
@@ -48,7 +49,8 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     }
 
     /// <summary>The PVCs of pods that weren't drained are kept or deleted with the Drain.</summary>
-    protected override async Task RemoveAsync(Urn urn, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken)
+    protected override async Task RemoveAsync(
+        Urn urn, SpecInputs<VolumesSpec> inputs, CancellationToken cancellationToken)
     {
         if (ServerPvc.From(inputs) is { } pvc)
         {
@@ -64,7 +66,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     }
 
     protected override async Task<PropertyBag> CheckAsync(
-        CheckRequest request, Inputs<VolumesSpec>? inputs, List<CheckFailure> failures,
+        CheckRequest request, SpecInputs<VolumesSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         var old = request.OldInputs;
@@ -85,7 +87,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     }
 
     private async Task<IEnumerable<CheckFailure>> PlanAsync(
-        Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
+        Urn urn, SpecInputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
         var isChanged = old is not null && inputs.Spec.Differs(old);
         var refusals = await environment.AskAsync(
@@ -101,7 +103,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     }
 
     private async Task<List<Diagnostic>> RefusalsAsync(
-        Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
+        Urn urn, SpecInputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var plan = await VolumeGrowth.PlanAsync(client, inputs.Spec, old, cancellationToken);
@@ -115,7 +117,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         return refusals;
     }
 
-    private async Task GrowAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
+    private async Task GrowAsync(Change<SpecInputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
@@ -141,7 +143,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
 
     /// <summary>The refusal to grow the volumes of absent pods; null if no such pod mounts a declared PVC.</summary>
     private async Task<Diagnostic?> CheckNodesAsync(
-        Inputs<VolumesSpec> inputs, ExpansionPlan plan, CancellationToken cancellationToken)
+        SpecInputs<VolumesSpec> inputs, ExpansionPlan plan, CancellationToken cancellationToken)
     {
         if (plan.IsEmpty)
             return null;

@@ -20,7 +20,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     : Resource<Components.Aliases, AliasRoutes>
 {
     protected override async Task<bool> HasDriftedAsync(
-        DiffRequest request, Inputs<AliasRoutes> inputs, CancellationToken cancellationToken)
+        DiffRequest request, SpecInputs<AliasRoutes> inputs, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var aliases = await ServicesOf(client, inputs).ReadAsync(isTls: null, cancellationToken);
@@ -30,7 +30,8 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
             || kept.Any(secret => secret.IsOutdated(OwnSecretsIn(inputs)));
     }
 
-    protected override async Task PreviewAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
+    protected override async Task PreviewAsync(
+        Change<SpecInputs<AliasRoutes>> change, CancellationToken cancellationToken)
     {
         foreach (var (ns, name) in Removed(change))
             await log.WarnAsync(change.Urn, $"the Service {ns}/{name} is deleted: its clients lose their servers");
@@ -47,7 +48,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
             why => log.UncheckedUnlessNewAsync(change, "where its aliases lead", why), cancellationToken);
     }
 
-    protected override async Task RunAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
+    protected override async Task RunAsync(Change<SpecInputs<AliasRoutes>> change, CancellationToken cancellationToken)
     {
         var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
         var services = ServicesOf(client, change.Inputs);
@@ -76,7 +77,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         await secrets.DeleteAsync(Removed(change), cancellationToken);
     }
 
-    protected override Task RemoveAsync(Urn urn, Inputs<AliasRoutes> inputs, CancellationToken cancellationToken) =>
+    protected override Task RemoveAsync(Urn urn, SpecInputs<AliasRoutes> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
             async client =>
@@ -90,7 +91,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     /// </summary>
     /// <returns>These Services.</returns>
     private async Task<List<(Alias Alias, DivertedAlias Diversion)>> RequireConsentAsync(
-        Change<Inputs<AliasRoutes>> change, AliasServices services, IEnumerable<Alias> aliases,
+        Change<SpecInputs<AliasRoutes>> change, AliasServices services, IEnumerable<Alias> aliases,
         CancellationToken cancellationToken)
     {
         var refusals = new List<Diagnostic>();
@@ -110,19 +111,19 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         return diversions;
     }
 
-    private static AliasServices ServicesOf(IKubeClient client, Inputs<AliasRoutes> inputs) =>
+    private static AliasServices ServicesOf(IKubeClient client, SpecInputs<AliasRoutes> inputs) =>
         new(client, inputs.Kubernetes, inputs.Spec);
 
-    private static AliasSecrets SecretsOf(IKubeClient client, Inputs<AliasRoutes> inputs) =>
+    private static AliasSecrets SecretsOf(IKubeClient client, SpecInputs<AliasRoutes> inputs) =>
         new(client, inputs.Kubernetes);
 
-    private static Dictionary<string, string> OwnSecretsIn(Inputs<AliasRoutes> inputs) =>
+    private static Dictionary<string, string> OwnSecretsIn(SpecInputs<AliasRoutes> inputs) =>
         inputs.Find<Dictionary<string, string>>(nameof(Components.Aliases.Args.Secrets)) ?? [];
 
-    private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>
+    private static IEnumerable<(string, string)> Removed(Change<SpecInputs<AliasRoutes>> change) =>
         change.OldInputs?.Spec.ServiceNames.Except(change.Inputs.Spec.ServiceNames) ?? [];
 
-    private static IEnumerable<Diagnostic> Foreign(Inputs<AliasRoutes> inputs, IEnumerable<Alias> aliases)
+    private static IEnumerable<Diagnostic> Foreign(SpecInputs<AliasRoutes> inputs, IEnumerable<Alias> aliases)
     {
         if (inputs.Spec.IsRehearsal)
             yield break;

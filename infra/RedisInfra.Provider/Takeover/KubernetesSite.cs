@@ -113,7 +113,7 @@ internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, 
         var aliases = await _aliases.ReadAsync(IsTls, poolPorts, cancellationToken);
         var usesTls = IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls));
         var needsOtherCa = usesTls && await _credentials.HasOtherCaAsync(cancellationToken);
-        var found = new ClientRules(Request, source, access.Directory, aliases).Check(needsOtherCa);
+        var found = new SourceClientRules(Request, source, access.Directory, aliases).Check(needsOtherCa);
         List<Diagnostic> refusals = [.. found.Refusals];
         foreach (var alias in aliases.Where(alias => alias.IsForeign && found.Refusals.Count == 0))
         {

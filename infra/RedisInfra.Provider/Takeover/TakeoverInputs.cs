@@ -11,7 +11,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>A declared takeover. Its DataImportCheck and its DataImport each carry out a part of it.</summary>
-internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
+internal sealed class TakeoverInputs(SpecInputs<TakeoverSpec> inputs)
 {
     public KubernetesSettings Kubernetes => inputs.Kubernetes;
 

@@ -13,11 +13,11 @@ namespace RedisInfra.Stacks.Reading;
 /// that <see cref="Keys"/> names. A new argument needs no line here, unless its type is new. Only the component decides
 /// which values are allowed; <see cref="Report"/> translates its findings into the words of the stack file.
 /// </summary>
-internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSettings site)
+internal sealed partial class DeploymentReader(SettingsReader deployment, SiteSettings site)
 {
     private const string Backups = "backups";
 
-    private static readonly Dictionary<Type, Func<ObjectReader, string, object?>> s_values = new()
+    private static readonly Dictionary<Type, Func<SettingsReader, string, object?>> s_values = new()
     {
         [typeof(string)] = (group, key) => group.Text(key),
         [typeof(bool)] = (group, key) => group.Flag(key),
@@ -88,7 +88,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <returns>False when a value is missing that has no default.</returns>
-    private bool Fill(object outer, ObjectReader group, string prefix)
+    private bool Fill(object outer, SettingsReader group, string prefix)
     {
         var isComplete = true;
         foreach (var argument in Keys.ArgumentsOf(outer.GetType()))
@@ -122,7 +122,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return isComplete;
     }
 
-    private (ObjectReader Group, string Key) Locate(ObjectReader group, string key)
+    private (SettingsReader Group, string Key) Locate(SettingsReader group, string key)
     {
         if (key.StartsWith('/'))
             return (deployment, key[1..]);
@@ -132,7 +132,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// <summary>
     /// The value for an argument. Null if the file has no value or an invalid value, so that the default stays.
     /// </summary>
-    private object? Read(object args, PropertyInfo argument, ObjectReader group, string key, string name)
+    private object? Read(object args, PropertyInfo argument, SettingsReader group, string key, string name)
     {
         var type = Nullable.GetUnderlyingType(argument.PropertyType) ?? argument.PropertyType;
         if (KubernetesReader.Reads(type))
@@ -169,7 +169,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return given;
     }
 
-    private object? Choice(Type type, ObjectReader group, string key)
+    private object? Choice(Type type, SettingsReader group, string key)
     {
         var words = Keys.WordsOf(type);
         foreach (var choice in words)
@@ -179,7 +179,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <summary>The object of a group; null when the file doesn't have the group, or a key is missing.</summary>
-    private object? Create(Type type, ObjectReader group, string name)
+    private object? Create(Type type, SettingsReader group, string name)
     {
         if (!group.Exists)
             return null;
@@ -194,7 +194,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// Reads a list; null if the file doesn't have the key. Components name an item by its first argument if that is a
     /// string, as in <c>Users["app"]</c>, or else by its index, as in <c>Clients[0]</c>.
     /// </summary>
-    private IList? List(Type type, ObjectReader group, string key, string name)
+    private IList? List(Type type, SettingsReader group, string key, string name)
     {
         if (!group.Has(key))
             return null;
@@ -211,7 +211,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return items;
     }
 
-    private List<TwemproxyServerPoolArgs> Pools(ObjectReader group, string name)
+    private List<TwemproxyServerPoolArgs> Pools(SettingsReader group, string name)
     {
         var pools = new List<TwemproxyServerPoolArgs>();
         foreach (var key in group.Keys.Order(StringComparer.Ordinal))
@@ -228,7 +228,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// Reads the storage of servers or of backups. Each kind of storage has its own key, and only one of these keys may
     /// be present. Null if the group is missing or has no valid storage.
     /// </summary>
-    private object? OneOf(Type type, ObjectReader group, string name)
+    private object? OneOf(Type type, SettingsReader group, string name)
     {
         if (!group.Exists)
             return null;

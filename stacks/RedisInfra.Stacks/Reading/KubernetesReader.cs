@@ -10,7 +10,7 @@ namespace RedisInfra.Stacks.Reading;
 /// </param>
 /// <param name="readInput">As <see cref="DeploymentReader.ReadInput"/>.</param>
 internal sealed class KubernetesReader(
-    Dictionary<Type, Func<ObjectReader, string, object?>> readSimple,
+    Dictionary<Type, Func<SettingsReader, string, object?>> readSimple,
     Func<string, Type, Func<object?>, object?> readInput)
 {
     /// <summary>Whether the type is a type of the Kubernetes provider, or a list or input of such a type.</summary>
@@ -18,7 +18,7 @@ internal sealed class KubernetesReader(
         .StartsWith("Pulumi.Kubernetes.", StringComparison.Ordinal);
 
     /// <summary>The value of a key; null if the file has no value or an invalid value.</summary>
-    public object? Read(Type type, ObjectReader group, string key)
+    public object? Read(Type type, SettingsReader group, string key)
     {
         if (!group.Has(key))
             return null;
@@ -42,7 +42,7 @@ internal sealed class KubernetesReader(
 
     public static IList NewList(Type item) => (IList)Activator.CreateInstance(typeof(List<>).MakeGenericType(item))!;
 
-    private IList List(Type type, IReadOnlyList<ObjectReader> entries)
+    private IList List(Type type, IReadOnlyList<SettingsReader> entries)
     {
         var list = NewList(type);
         foreach (var entry in entries)
@@ -50,7 +50,7 @@ internal sealed class KubernetesReader(
         return list;
     }
 
-    private object Create(Type type, ObjectReader group)
+    private object Create(Type type, SettingsReader group)
     {
         var created = Activator.CreateInstance(type)!;
         // For a list, InputAttribute is on the backing field instead of the property.

@@ -15,7 +15,7 @@ internal sealed class RandomWalk(TimeSpan duration, string favorite)
     /// <returns>The exit code.</returns>
     public async Task<int> RunAsync(int seed, string topology)
     {
-        var all = RedisInfra.Stacks.Topology.All;
+        var all = RedisInfra.Stacks.StackTopology.All;
         for (; Timeline.Now < _end; seed++)
             await WalkAsync(seed, topology == "" ? all[seed % all.Count].Word : topology);
 

@@ -23,7 +23,7 @@ internal sealed record Setting(string Path, IReadOnlyList<string> Values, Change
     /// <summary>The settings of a topology, from the arguments of its component.</summary>
     public static IReadOnlyList<Setting> AllOf(string topology)
     {
-        var args = RedisInfra.Stacks.Topology.All.Single(known => known.Word == topology).Args();
+        var args = RedisInfra.Stacks.StackTopology.All.Single(known => known.Word == topology).Args();
         var protect = new Setting("protect", ["true"], ChangeKind.Nothing, Group: null);
         return [protect, .. new Setting("", [], ChangeKind.Live, Group: null).Below(args.GetType(), topology)];
     }

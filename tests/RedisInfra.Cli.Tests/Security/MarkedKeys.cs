@@ -14,7 +14,7 @@ internal static class MarkedKeys
     /// <summary>A deployment of each topology, by its word, with a value for each of its secrets.</summary>
     /// <param name="valueOf">Creates the value of a secret from its path.</param>
     public static Dictionary<string, JsonObject> Deployments(Func<string, JsonNode> valueOf) =>
-        Topology.All.ToDictionary(topology => topology.Word, topology =>
+        StackTopology.All.ToDictionary(topology => topology.Word, topology =>
         {
             var keys = In(topology.Args().GetType(), topology.Word, valueOf) ?? [];
             keys["topology"] = topology.Word;

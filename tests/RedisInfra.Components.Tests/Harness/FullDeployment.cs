@@ -7,7 +7,7 @@ internal static class FullDeployment
 {
     public static void Declare(string word, string name, Action<RedisInfraArgs> change)
     {
-        var topology = Stacks.Topology.All.Single(known => known.Word == word);
+        var topology = Stacks.StackTopology.All.Single(known => known.Word == word);
         var args = word == "twemproxy" ? Twemproxy.Variants.Default() : (RedisInfraArgs)topology.Args();
         if (args is RedisTopologyArgs redis)
         {

@@ -29,7 +29,7 @@ internal static class SampleState
     private static async Task<List<ResourceState>> CreateAsync()
     {
         List<ResourceState> deployed = [];
-        foreach (var topology in Stacks.Topology.All)
+        foreach (var topology in Stacks.StackTopology.All)
         {
             var stack = await FakeStack.DeployAsync(topology.Word);
             deployed.AddRange(stack.State.Values.Where(IsOurs));

@@ -9,7 +9,7 @@ internal sealed class TopologiesAttribute : DataAttribute
     public string? Except { get; set; }
 
     public override IEnumerable<object[]> GetData(MethodInfo testMethod) =>
-        from topology in Stacks.Topology.All
+        from topology in Stacks.StackTopology.All
         where topology.Word != Except
         select new object[] { topology.Word };
 }

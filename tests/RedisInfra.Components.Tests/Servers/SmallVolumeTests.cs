@@ -23,7 +23,7 @@ public sealed class SmallVolumeTests
             Server = { Storage = storage, Resources = new() { Memory = $"{gibibytes}Gi" } },
         };
         var warnings = new Violations("cache");
-        ServerRules.WarnOfStorage(args, warnings);
+        RedisServerRules.WarnOfStorage(args, warnings);
         return await warnings.AllAsync() is [{ Code: "RI2253" }];
     }
 }

@@ -83,7 +83,7 @@ internal sealed class ProxiedSource
         Alias[] aliases = [new("shop", Alias, service, true, new(s_routes, ("shop", Alias), service, isTls: false))];
         var request = new TakeoverRequest("shop") { Target = Target, AllowClientChanges = allowClientChanges };
         var pods = Directory.Pods.Select(pod => new ClientPod("shop", pod.Name, pod.Labels) { Ips = pod.Ips });
-        var findings = new ClientRules(request, Source, Directory, aliases).Check(IsTls && Target.HasOwnCa);
+        var findings = new SourceClientRules(request, Source, Directory, aliases).Check(IsTls && Target.HasOwnCa);
         var census = new ClientCensus(Directory, aliases, [.. pods, Web]) { HasAllPods = HasAllPods };
         return new TakeoverPlanner(request, Source, new()).Plan(findings with { Census = census }, ownFence: null);
     }

@@ -154,7 +154,7 @@ public class ServiceTests
     public void Check_AnAliasOfOtherServers_IsRefused_AndTheForgottenServiceIsNamed()
     {
         var other = s_directory.Service("other");
-        var rules = new ClientRules(
+        var rules = new SourceClientRules(
             new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
             [new("shop", "other", other, IsForeign: true, Plan(other!))]);
 
@@ -169,7 +169,7 @@ public class ServiceTests
     public void Check_AnAliasOfThePredecessorIsForgotten_IsRefused()
     {
         var directory = s_directory with { Services = [Service(Redis) with { IsAlias = true }] };
-        var rules = new ClientRules(new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), directory, []);
+        var rules = new SourceClientRules(new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), directory, []);
 
         Assert.Contains("the alias old would stay", Assert.Single(rules.Check(needsOtherCa: false).Refusals).Text);
     }

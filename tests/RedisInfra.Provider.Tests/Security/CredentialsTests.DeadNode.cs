@@ -66,7 +66,7 @@ public sealed partial class CredentialsTests
     public void NeedsAllPods_OneFileChanges_OnlyIfPodsNeedItForEachOther(string file, bool needsAllPods)
     {
         var none = ImmutableSortedDictionary<string, string>.Empty;
-        var empty = new CredentialsContent(none, none);
+        var empty = new CredentialFiles(none, none);
         var old = empty with { Files = empty.Files.Add(file, "old") };
 
         Assert.Equal(needsAllPods, old.NeedsAllPods(empty with { Files = empty.Files.Add(file, "new") }));

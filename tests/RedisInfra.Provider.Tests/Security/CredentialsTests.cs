@@ -81,7 +81,7 @@ public sealed partial class CredentialsTests
     [Fact]
     public void To_PasswordOfTwemproxy_IsUsedWhenShardsAcceptIt_AndTheOldOneEndsLast()
     {
-        static CredentialsContent With(string password) => new(
+        static CredentialFiles With(string password) => new(
             ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
             ImmutableSortedDictionary<string, string>.Empty.Add("password", password));
 
@@ -91,7 +91,7 @@ public sealed partial class CredentialsTests
     [Fact]
     public void To_FirstCertificate_ArrivesBeforeServersUseTls()
     {
-        static CredentialsContent With(string transport, string certificate) => new(
+        static CredentialFiles With(string transport, string certificate) => new(
             ImmutableSortedDictionary<string, string>.Empty,
             ImmutableSortedDictionary<string, string>.Empty
                 .Add("ports", transport).Add("internal", transport).Add("tls.crt", certificate));
@@ -229,7 +229,7 @@ public sealed partial class CredentialsTests
     [Fact]
     public void To_OtherSettings_NoStepHasTheOldOnes()
     {
-        static CredentialsContent With(string password, string settings) => new(
+        static CredentialFiles With(string password, string settings) => new(
             ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
             ImmutableSortedDictionary<string, string>.Empty.Add("settings", settings));
 

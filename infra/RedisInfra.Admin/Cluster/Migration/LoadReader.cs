@@ -64,7 +64,7 @@ internal static class LoadReader
         var use = new MemoryUse(info.CommittedMemory, info.Number("maxmemory"), info.Text("maxmemory_policy"));
         var sample = new SizeSample(
             [.. owned.Select((slot, i) => (slot, replies[i + 1].Integer))], info, ServerVersion.Parse(view.Version));
-        var sampler = new KeySampler(nodes, view.Member, sample);
+        var sampler = new KeySizeSampler(nodes, view.Member, sample);
         // A key that is too large for MIGRATE gets a server killed, so it must be found however long that takes.
         var maxUnexplained = usesMigrate ? MemoryBudget.LargestKey(use.MaxBytes) / 2 : long.MaxValue;
         await sampler.RunAsync(maxUnexplained, cancellationToken);

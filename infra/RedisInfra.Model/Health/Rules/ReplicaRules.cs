@@ -37,7 +37,8 @@ internal static class ReplicaRules
 
             var isMaster = info.Text("role") == "master";
             var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
-            var sample = new KeySample(info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
+            var sample = new KeyCountSample(
+                info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
             if (isMaster || info.Text("master_link_status") == "up")
                 yield return new Answer(pod.Name, isMaster, sample);
         }
@@ -75,5 +76,5 @@ internal static class ReplicaRules
     }
 
     /// <summary>What a master, or a replica whose link is up, has reported.</summary>
-    private sealed record Answer(string Pod, bool IsMaster, KeySample Sample);
+    private sealed record Answer(string Pod, bool IsMaster, KeyCountSample Sample);
 }

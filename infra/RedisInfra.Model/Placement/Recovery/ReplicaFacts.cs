@@ -64,6 +64,6 @@ public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds)
             + $"its master {silence}";
     }
 
-    private static KeySample Sample(InfoText info) =>
+    private static KeyCountSample Sample(InfoText info) =>
         new(info.Text("master_replid"), info.Number("master_repl_offset"), info.KeyCount, HasOneDatabase: false);
 }

@@ -82,7 +82,7 @@ internal sealed class ClientAddresses
             names => $"the connections from {names} don't come through a Service in serviceAliases. Unless they "
                 + "belong to the source's proxies, their clients must use a new address");
 
-        // Without any alias, all clients must change, and ClientRules says so.
+        // Without any alias, all clients must change, and SourceClientRules says so.
         report.Warn(
             clients.Except(bypassing).Where(client => _aliases.Count > 0 && !NamesAlias(client)),
             names => $"it isn't known which address is configured in {names}. Only the Services in serviceAliases are "

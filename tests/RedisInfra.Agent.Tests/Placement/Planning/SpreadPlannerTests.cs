@@ -141,7 +141,7 @@ public sealed class SpreadPlannerTests
     private RoleReport Role(int index)
     {
         var line = _known.Lines[index];
-        var keys = new KeySample($"history-{index / 2}", Offset: 9_000, Keys: 100, HasOneDatabase: true);
+        var keys = new KeyCountSample($"history-{index / 2}", Offset: 9_000, Keys: 100, HasOneDatabase: true);
         return new(line.Id.Value, line.Master?.Value, line.Slots.Count, keys)
         {
             Place = new Place(s_nodes[index], Zone: null),

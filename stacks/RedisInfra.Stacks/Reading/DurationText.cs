@@ -3,7 +3,7 @@ using System.Globalization;
 namespace RedisInfra.Stacks.Reading;
 
 /// <summary>Durations with their unit: 500ms, 15s, 2m, 1h, 90d.</summary>
-internal static class Durations
+internal static class DurationText
 {
     private static readonly (string Unit, double Milliseconds)[] s_units =
         [("ms", 1), ("s", 1000), ("m", 60_000), ("h", 3_600_000), ("d", 86_400_000)];

@@ -16,7 +16,7 @@ namespace RedisInfra.Cli.Report;
 /// it also finds what isn't declared. What can't be read is a part of the report.
 /// </summary>
 /// <param name="neighbors">The names of all known deployments in the namespace.</param>
-internal sealed class ReportReader(IReadOnlyList<string> neighbors, KubeClient client, ReportArchive archive)
+internal sealed class BugReportReader(IReadOnlyList<string> neighbors, KubeClient client, ReportArchive archive)
 {
     private const int LogLines = 5000;
 
@@ -49,7 +49,7 @@ internal sealed class ReportReader(IReadOnlyList<string> neighbors, KubeClient c
             await TryAsync(archive, names, async () =>
             {
                 await using var client = await location.ConnectAsync(cancellationToken);
-                var reader = new ReportReader([.. neighbors.Select(other => other.Name)], client, archive);
+                var reader = new BugReportReader([.. neighbors.Select(other => other.Name)], client, archive);
                 foreach (var deployment in deployments)
                     await reader.ReadAsync(deployment, cancellationToken);
             }, cancellationToken);

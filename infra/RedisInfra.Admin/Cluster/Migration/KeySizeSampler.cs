@@ -12,7 +12,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// Measures keys of one master with MEMORY USAGE, until their <see cref="SizeSample"/> is precise or the time is up. It
 /// only reads, changes no key's access time, and sends no command whose duration grows with the data.
 /// </summary>
-internal sealed class KeySampler(INodes nodes, Member master, SizeSample sample)
+internal sealed class KeySizeSampler(INodes nodes, Member master, SizeSample sample)
 {
     /// <summary>A master with up to so many keys is measured completely.</summary>
     private const int FewKeys = 5000;

@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Takeover.Planning;
 /// <param name="Source">The source.</param>
 /// <param name="Directory">The pods and Services in the namespace of the source.</param>
 /// <param name="Aliases">The declared aliases, each with its Service if that exists.</param>
-public sealed record ClientRules(
+public sealed record SourceClientRules(
     TakeoverRequest Request, Installation Source, PodDirectory Directory, IReadOnlyList<Alias> Aliases)
 {
     private IEnumerable<ServerLocation> ServerLocations => Source.Servers.Select(server => server.Location);

@@ -8,7 +8,7 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Components;
 
 /// <summary>The rules for the arguments of a Redis server in any topology.</summary>
-internal static class ServerRules
+internal static class RedisServerRules
 {
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
     public static void Check(RedisServerTopologyArgs args, string name, BackupTopology topology, Violations violations)
@@ -22,7 +22,7 @@ internal static class ServerRules
 
     public static void CheckPodsAndPasswords(RedisComponentArgs args, string name, Violations violations)
     {
-        PodRules.Check(args, violations);
+        RedisPodRules.Check(args, violations);
         BindingRules.Check(name, args.Pod, violations);
         Engines.CheckImage(args, violations);
         var passwords = new PasswordRules(args.AllowWeakPasswords, violations);

@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Preflight;
 /// Deletes what the provider has created for a deployment, when all its other resources are deleted. A resource whose
 /// creation failed or was interrupted isn't in the state, so nothing else deletes its objects.
 /// </summary>
-internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
+internal sealed class LeftoverObjects(ProviderEnvironment environment, EngineLog log)
 {
     private const string Certificate = "Certificate";
 

@@ -4,7 +4,7 @@ using Pulumi.Experimental.Provider;
 namespace RedisInfra.Provider.Tests.Preflight;
 
 /// <summary>The preflight is deleted after a first update that failed.</summary>
-public sealed class LeftoversTests
+public sealed class LeftoverObjectsTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
     private readonly FakeEngine _engine = new();
@@ -14,7 +14,7 @@ public sealed class LeftoversTests
         CustomKinds = { "cert-manager.io/v1/Certificate", "monitoring.coreos.com/v1/ServiceMonitor" },
     };
 
-    public LeftoversTests()
+    public LeftoverObjectsTests()
     {
         _cluster.Add("Service", "cache-0-0-ip");
         _cluster.Add("ConfigMap", "cache-config-1");

@@ -5,7 +5,7 @@ namespace RedisInfra.Contract.Rollout;
 /// command, also expiry and eviction, so all servers with one replication id have the same keys at the same offset.
 /// </summary>
 /// <param name="HasOneDatabase">Whether all keys are known to be in the same database.</param>
-public sealed record KeySample(string ReplicationId, long Offset, long Keys, bool HasOneDatabase)
+public sealed record KeyCountSample(string ReplicationId, long Offset, long Keys, bool HasOneDatabase)
 {
     /// <summary>The size of FLUSHDB, the shortest command that changes keys. A PING has 14 bytes.</summary>
     private const int MinWriteBytes = 17;
@@ -17,7 +17,7 @@ public sealed record KeySample(string ReplicationId, long Offset, long Keys, boo
     /// Whether the commands between the two offsets can't explain the different numbers of keys. False if in doubt,
     /// because two servers are never asked at the same moment.
     /// </summary>
-    public bool Contradicts(KeySample other)
+    public bool Contradicts(KeyCountSample other)
     {
         if (ReplicationId.Length == 0 || ReplicationId != other.ReplicationId)
             return false;
@@ -28,9 +28,9 @@ public sealed record KeySample(string ReplicationId, long Offset, long Keys, boo
     /// Whether this server provably has fewer keys than the other. A replica that was written to keeps its replication
     /// id and its offset.
     /// </summary>
-    public bool LacksKeysOf(KeySample other) => Keys < other.Keys && Contradicts(other);
+    public bool LacksKeysOf(KeyCountSample other) => Keys < other.Keys && Contradicts(other);
 
-    private bool CanBecome(KeySample later)
+    private bool CanBecome(KeyCountSample later)
     {
         var bytes = later.Offset - Offset;
         if (bytes < MinWriteBytes)

@@ -11,7 +11,7 @@ namespace RedisInfra.Stacks.Reading;
 /// Reads one group of keys strictly: each key by its type, then <see cref="Finish"/> refuses the keys that weren't
 /// read. A refused value reads as null, so that reading continues and finds further errors.
 /// </summary>
-internal sealed class ObjectReader
+internal sealed class SettingsReader
 {
     private const int MaxShownLength = 40;
 
@@ -19,14 +19,14 @@ internal sealed class ObjectReader
 
     private readonly JsonElement _element;
     private readonly List<string> _known = [];
-    private readonly Dictionary<string, ObjectReader> _groups = [];
+    private readonly Dictionary<string, SettingsReader> _groups = [];
 
     /// <param name="violations">Receives the errors.</param>
     /// <param name="path">The path in the stack file.</param>
     /// <param name="element">
     /// The value at this path; null if the file has no such value, so that every key is missing.
     /// </param>
-    public ObjectReader(Violations violations, string path, JsonElement? element)
+    public SettingsReader(Violations violations, string path, JsonElement? element)
     {
         Findings = violations;
         Path = path;
@@ -55,23 +55,23 @@ internal sealed class ObjectReader
         Findings.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", remedy: remedy);
 
     /// <summary>The reader for the keys below a key. If the key is missing, the reader has no keys.</summary>
-    public ObjectReader Group(string key)
+    public SettingsReader Group(string key)
     {
         if (_groups.TryGetValue(key, out var group))
             return group;
 
-        group = new ObjectReader(Findings, PathOf(key), Find(key, out var value) ? value : null);
+        group = new SettingsReader(Findings, PathOf(key), Find(key, out var value) ? value : null);
         _groups[key] = group;
         return group;
     }
 
     /// <summary>The groups in a list.</summary>
-    public IReadOnlyList<ObjectReader> Groups(string key)
+    public IReadOnlyList<SettingsReader> Groups(string key)
     {
-        var groups = new List<ObjectReader>();
+        var groups = new List<SettingsReader>();
         foreach (var (index, entry) in Entries(key, "a list").Index())
         {
-            var group = new ObjectReader(Findings, $"{PathOf(key)}[{index}]", entry);
+            var group = new SettingsReader(Findings, $"{PathOf(key)}[{index}]", entry);
             _groups[$"{key}[{index}]"] = group;
             groups.Add(group);
         }
@@ -127,7 +127,7 @@ internal sealed class ObjectReader
     {
         if (!Find(key, out var value))
             return null;
-        if (value.ValueKind == JsonValueKind.String && Durations.TryParse(value.GetString()!, out var duration))
+        if (value.ValueKind == JsonValueKind.String && DurationText.TryParse(value.GetString()!, out var duration))
             return duration;
         Findings.AddMalformed(
             PathOf(key), Unquoted(value), "a duration with its unit", "Write it like 500ms, 15s or 2m.");

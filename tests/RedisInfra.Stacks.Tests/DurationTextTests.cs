@@ -2,7 +2,7 @@ using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Stacks.Tests;
 
-public sealed class DurationsTests
+public sealed class DurationTextTests
 {
     [Theory]
     [InlineData("500ms", 500)]
@@ -13,7 +13,7 @@ public sealed class DurationsTests
     [InlineData("2d", 172_800_000)]
     public void TryParse_Duration_IsRead(string text, int milliseconds)
     {
-        Assert.True(Durations.TryParse(text, out var duration));
+        Assert.True(DurationText.TryParse(text, out var duration));
         Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), duration);
     }
 
@@ -25,5 +25,5 @@ public sealed class DurationsTests
     [InlineData("15sec")]
     [InlineData("99999999h")]
     [InlineData("")]
-    public void TryParse_NoDuration_IsFalse(string text) => Assert.False(Durations.TryParse(text, out _));
+    public void TryParse_NoDuration_IsFalse(string text) => Assert.False(DurationText.TryParse(text, out _));
 }

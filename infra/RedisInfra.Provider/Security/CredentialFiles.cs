@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Security;
 /// <summary>The files in the Secret of a Credentials resource.</summary>
 /// <param name="Users">The files with the users that servers accept.</param>
 /// <param name="Files">The files with the passwords with which pods log in.</param>
-internal sealed record CredentialsContent(
+internal sealed record CredentialFiles(
     ImmutableSortedDictionary<string, string> Users, ImmutableSortedDictionary<string, string> Files)
 {
     /// <summary>
@@ -47,14 +47,14 @@ internal sealed record CredentialsContent(
     /// Whether both contents belong to the same deployment. If they don't, a second Pulumi state is about to give
     /// running servers different passwords.
     /// </summary>
-    public bool IsOfSameDeployment(CredentialsContent other) =>
+    public bool IsOfSameDeployment(CredentialFiles other) =>
         Files.GetValueOrDefault(Deployment) == other.Files.GetValueOrDefault(Deployment);
 
     /// <summary>
     /// Whether a change to <paramref name="desired"/> restarts twemproxy. It does if HAProxy is added or removed in
     /// front of twemproxy, or if the password changes while there is no HAProxy.
     /// </summary>
-    public bool ClosesConnections(CredentialsContent desired)
+    public bool ClosesConnections(CredentialFiles desired)
     {
         if (HasHaproxy != desired.HasHaproxy)
             return true;
@@ -66,7 +66,7 @@ internal sealed record CredentialsContent(
     /// Whether a change to <paramref name="desired"/> alters how pods log in to each other, or which CA they trust. A
     /// running pod that misses such a change is locked out: a master would lose its replicas, and still take writes.
     /// </summary>
-    public bool NeedsAllPods(CredentialsContent desired) => Files.Any(
+    public bool NeedsAllPods(CredentialFiles desired) => Files.Any(
         file => IsForPeers(file.Key) && desired.Files.GetValueOrDefault(file.Key, file.Value) != file.Value);
 
     /// <summary>A pod can keep its old certificate, because the other pods only check the certificate's CA.</summary>
@@ -95,7 +95,7 @@ internal sealed record CredentialsContent(
     /// passwords. An interrupted change continues, or is rolled back, from the content that it reached. That content
     /// may be the first step again, because it isn't known whether all pods have confirmed it.
     /// </summary>
-    public IEnumerable<CredentialsContent> StepsTo(CredentialsContent desired)
+    public IEnumerable<CredentialFiles> StepsTo(CredentialFiles desired)
     {
         var usersOfBoth = desired.Users.ToImmutableSortedDictionary(
             file => file.Key, file => AclLines.Both(Users.GetValueOrDefault(file.Key, ""), file.Value),
@@ -110,7 +110,7 @@ internal sealed record CredentialsContent(
 
         var oldLogins = Files.Where(file => desired.Files.ContainsKey(file.Key) && StaysInFirstStep(file));
         var withOldLogins = withNewLogins.SetItems(oldLogins);
-        CredentialsContent[] steps = [new(usersOfBoth, withOldLogins), new(usersOfBoth, withNewLogins), desired];
+        CredentialFiles[] steps = [new(usersOfBoth, withOldLogins), new(usersOfBoth, withNewLogins), desired];
         return steps.DistinctBy(step => step.Revision);
     }
 
@@ -138,11 +138,11 @@ internal sealed record CredentialsContent(
     /// <summary>Reads a Secret.</summary>
     /// <param name="secret">The Secret.</param>
     /// <param name="users">The names of the files with users.</param>
-    public static CredentialsContent Read(JsonObject secret, IEnumerable<string> users)
+    public static CredentialFiles Read(JsonObject secret, IEnumerable<string> users)
     {
         var files = secret.SecretTexts().Where(file => file.Key != RevisionFile)
             .ToLookup(file => users.Contains(file.Key));
-        return new CredentialsContent(
+        return new CredentialFiles(
             files[true].ToImmutableSortedDictionary(StringComparer.Ordinal),
             files[false].ToImmutableSortedDictionary(StringComparer.Ordinal));
     }

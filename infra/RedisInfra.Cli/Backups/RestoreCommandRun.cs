@@ -40,7 +40,7 @@ internal sealed record RestoreOptions(RestoreScope Scope)
 }
 
 /// <summary>One run of <c>redisinfra restore</c>.</summary>
-internal sealed class RestoreRun(IAnsiConsole console, LiveDeployment deployment, RestoreInputs inputs, bool yes)
+internal sealed class RestoreCommandRun(IAnsiConsole console, LiveDeployment deployment, RestoreInputs inputs, bool yes)
 {
     private readonly RestoreServers _servers = new(deployment, inputs);
     private readonly Approval _approval = new(console, yes, []);

@@ -8,12 +8,12 @@ namespace RedisInfra.Stacks;
 /// <param name="Args">Creates the component's arguments, which the stack file's keys fill.</param>
 /// <param name="Check">Checks the arguments.</param>
 /// <param name="Declare">Declares the component; returns its endpoints.</param>
-internal sealed record Topology(
+internal sealed record StackTopology(
     string Word, Func<ResourceArgs> Args, Func<string, ResourceArgs, Violations> Check,
     Func<string, ResourceArgs, ComponentResourceOptions, IEnumerable<StackEndpoint>> Declare)
 {
     /// <summary>All topologies; the first is the default.</summary>
-    public static IReadOnlyList<Topology> All { get; } =
+    public static IReadOnlyList<StackTopology> All { get; } =
     [
         Create<RedisClusterArgs>(
             "cluster", RedisClusterRules.Check,
@@ -80,7 +80,7 @@ internal sealed record Topology(
     private static Output<string>? KnownCa(RedisTlsArgs? tls, Output<string?> caCertificate) =>
         tls is { SecretName: null } ? caCertificate.Apply(pem => pem!) : null;
 
-    private static Topology Create<T>(
+    private static StackTopology Create<T>(
         string word, Func<string, T, Violations> check,
         Func<string, T, ComponentResourceOptions, IEnumerable<StackEndpoint>> declare)
         where T : ResourceArgs, new() =>

@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="other">
 /// The inputs on the other side of an update: the old inputs if this object has the new inputs, and vice versa.
 /// </param>
-internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other)
+internal sealed class SpecInputs<TSpec>(PropertyBag bag, PropertyBag other)
 {
     /// <summary>The inputs as the engine sent them.</summary>
     public PropertyBag Bag { get; } = bag;

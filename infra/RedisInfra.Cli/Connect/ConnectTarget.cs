@@ -8,7 +8,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Connect;
 
 /// <summary>What the user wants to connect to. Null means that the option isn't set.</summary>
-internal sealed record Target(string Name, string? Pod = null, string? User = null, string? Pool = null)
+internal sealed record ConnectTarget(string Name, string? Pod = null, string? User = null, string? Pool = null)
 {
     /// <summary>Values of the label app.kubernetes.io/name.</summary>
     public const string Redis = "redis";

@@ -5,7 +5,7 @@ using RedisInfra.Redis.ClusterNodes;
 namespace RedisInfra.Agent.Cluster;
 
 /// <summary>Logs and executes the decisions for a cluster's member, and remembers the last failover order.</summary>
-internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers peers)
+internal sealed class ClusterExecutor(Pod pod, ClusterFiles files, ClusterPeers peers)
 {
     private NodeDecision? _lastOrder;
     private long _orderedAt;
