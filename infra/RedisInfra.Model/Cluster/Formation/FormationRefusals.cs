@@ -144,8 +144,8 @@ internal static class FormationRefusals
             Where(input, members),
             members.Count == 1 ? $"This member has {keys}." : $"These members have {keys} together.",
             cause,
-            remedy: "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster "
-                + $"first. {DestructiveAdvice.EmptyServer(names, Evidence.None)}.");
+            remedy: "If another deployment has taken this one over, remove this one. Otherwise, bring back the rest "
+                + $"of its cluster first. {DestructiveAdvice.EmptyServer(names, Evidence.None)}.");
     }
 
     /// <summary>Whether a member is a master or a replica of a complete cluster.</summary>
@@ -213,7 +213,8 @@ internal static class FormationRefusals
                 Where(input),
                 text,
                 cause: "The slots of a shard must be moved before it is removed, which forming doesn't do.",
-                remedy: $"Declare {owners.Count} shards, or drain the surplus ones first.");
+                remedy: $"Declare {owners.Count} shards, and run up. A later up can remove shards without losing "
+                    + "keys.");
         }
         var stuck = input.Desired.Shards.Where(shard => !input.NewShards.Contains(shard.Index)
             && !owners.Any(owner => owner.Member.Shard == shard.Index)).Select(shard => shard.Index);

@@ -37,7 +37,7 @@ public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
             $"{server} uses {Amounts.Bytes(UsedBytes)} of {Amounts.Bytes(MaxBytes)} (maxmemory) "
                 + $"and would get {Amounts.Bytes(incomingBytes)}.",
             cause: $"That is more than {LimitPercent} %, and {consequence}.",
-            remedy: "Increase its maxmemory, add shards, or decrease its weight.");
+            remedy: "Give the servers more memory, or add shards.");
     }
 
     /// <summary>The bytes that are free below the limit; negative if the server uses more.</summary>

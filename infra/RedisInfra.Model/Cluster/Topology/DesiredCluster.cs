@@ -109,7 +109,7 @@ public sealed record Shard(int Index, ImmutableArray<Member> Members)
 {
     /// <summary>
     /// Its share of the slots in relation to other shards; 1 by default. A shard with weight 0 gives up its slots but
-    /// keeps its members.
+    /// keeps its members. No deployment sets it: tests and simulations use it to cause moves of any shape.
     /// </summary>
     public int Weight { get; init; } = 1;
 }

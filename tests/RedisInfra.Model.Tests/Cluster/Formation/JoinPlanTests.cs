@@ -105,7 +105,7 @@ public sealed class JoinPlanTests
             (cluster[name].Slots, cluster[name].Epoch) = (four[$"m-{from}-0"].Slots, from + 1);
 
         var found = AssertRefused(cluster, "RI3014");
-        Assert.Contains("drain the surplus ones first", found.Remedy);
+        Assert.Contains("and run up. A later up can remove shards", found.Remedy);
     }
 
     [Fact]
