@@ -51,7 +51,8 @@ public class TestCommandTests
         var parsed = TestCommand.Create(Terminal.Plain(TextWriter.Null)).Parse("backup");
 
         var error = Assert.Single(parsed.Errors).Message;
-        Assert.All(Features.Names, name => Assert.Contains(name, error));
+        Assert.Contains("backups, ", error);
+        Assert.All(Features.Main, name => Assert.Contains(name, error));
     }
 
     [Fact]

@@ -9,12 +9,12 @@ internal static class Features
 
     /// <summary>In lower case. A folder with only helpers or soak tests is left out: it would run nothing.</summary>
     public static IReadOnlyList<string> Names { get; } =
+        [.. FoldersWithTests(Suite.FastestFirst).SelectMany(path => path).Distinct()];
+
+    /// <summary>The first folders of the Redis and lab tests. The other names mostly select quick unit tests.</summary>
+    public static IReadOnlyList<string> Main { get; } =
     [
-        .. Suite.FastestFirst.SelectMany(suite => suite.FindProjects(Repository.Root))
-            .SelectMany(FoldersWithTests)
-            .Select(folder => folder.ToLowerInvariant())
-            .Distinct()
-            .Order(StringComparer.Ordinal),
+        .. FoldersWithTests([Suite.Redis, Suite.Lab]).Select(path => path[0]).Distinct().Order(StringComparer.Ordinal),
     ];
 
     /// <summary>The first folder below the project of a test class; null if the class is in no folder.</summary>
@@ -26,13 +26,14 @@ internal static class Features
     /// <summary>Namespaces follow folders, and the filters of <c>dotnet test</c> ignore case.</summary>
     public static string FilterFor(string name) => $"FullyQualifiedName~.{name}.";
 
-    private static IEnumerable<string> FoldersWithTests(string project) =>
+    /// <returns>For each test class, the folders between its project and its file.</returns>
+    private static IEnumerable<string[]> FoldersWithTests(IEnumerable<Suite> suites) =>
+        from project in suites.SelectMany(suite => suite.FindProjects(Repository.Root))
         from folder in Directory.EnumerateDirectories(project)
         where Path.GetFileName(folder) is not ("bin" or "obj" or "Harness")
         from file in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
         where IsTestClass(file) && !File.ReadLines(file).Contains(SoakTrait)
-        from name in Path.GetRelativePath(project, file).Split(Path.DirectorySeparatorChar).SkipLast(1)
-        select name;
+        select Path.GetRelativePath(project, file).ToLowerInvariant().Split(Path.DirectorySeparatorChar)[..^1];
 
     private static bool IsTestClass(string file) =>
         file.EndsWith("Tests.cs", StringComparison.Ordinal) || file.EndsWith("Journey.cs", StringComparison.Ordinal);

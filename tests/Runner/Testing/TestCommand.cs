@@ -19,7 +19,7 @@ internal static class TestCommand
 
     private static string ListOfChoices =>
         string.Join('\n', s_choices.Select(choice => $"  {choice.Name,-5} {choice.Description}"))
-        + $"\nor features, which are the names of test folders: {string.Join(", ", Features.Names)}";
+        + $"\nor the name of any test folder, such as: {string.Join(", ", Features.Main)}";
 
     public static Command Create(IAnsiConsole console)
     {

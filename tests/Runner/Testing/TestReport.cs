@@ -25,7 +25,7 @@ internal sealed class TestReport(IReadOnlyList<SuiteResult> results, bool isCi)
     public IEnumerable<string> Durations() =>
     [
         "time in the tests of each feature, added up:",
-        .. SumDurations(test => Features.FindForClass(TestResult.ClassOf(test.Name)) ?? "(shared)"),
+        .. SumDurations(test => Features.FindForClass(TestResult.ClassOf(test.Name)) ?? "(no folder)"),
         "slowest classes:",
         .. SumDurations(test => TestResult.ClassOf(test.Name)).Take(SlowestClasses),
     ];
