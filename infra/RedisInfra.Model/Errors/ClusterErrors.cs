@@ -50,7 +50,7 @@ public static class ClusterErrors
     public static readonly DiagnosticDescriptor UnusualLayout = new(
         "RI3030",
         Text: "The cluster's layout differs from the layout that a new cluster would get, for example because a "
-            + "master's only replica is a member of another shard.",
+            + "replica follows the master of another shard.",
         Cause: "",
         Remedy: "Nothing needs to be done now.",
         Severity.Warning);

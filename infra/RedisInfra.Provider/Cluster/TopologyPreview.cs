@@ -141,8 +141,9 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             steps.Add($"{others} join");
         if (observed.Live.Any(view => observed.Live.Any(view.HasLost)))
             steps.Add("members know others by old addresses and are introduced again");
-        var returns = StrayReplicas.Returns(observed).Where(step => Contains(desired.Members, step.Member))
-            .Select(step => $"{step.Member.Name} returns to its shard as a replica of {step.Master.Name}").ToList();
+        var returns = StrayReplicas.Find(observed).Where(stray => Contains(desired.Members, stray.Replica))
+            .Select(stray => $"{stray.Replica.Name} returns to its shard as a replica of {stray.Master.Name}")
+            .ToList();
         if (returns.Count > 0)
             steps.Add(Amounts.Clauses(returns));
         return string.Join("; ", steps);

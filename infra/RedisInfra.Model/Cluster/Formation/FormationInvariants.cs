@@ -46,7 +46,7 @@ internal static class FormationInvariants
                 throw Bug($"{step.Member.Name} owns slots and would become a replica");
             if (!owned.ContainsKey(step.Master.Name) && !input.IsNewMaster(input.View(step.Master)))
                 throw Bug($"{step.Master.Name} owns no slots and would get a replica");
-            if (input.View(step.Member) is { Self.IsMaster: true, KeyCount: > 0 })
+            if (input.View(step.Member).KeyCount > 0)
                 throw Bug($"{step.Member.Name} holds keys and would become a replica");
         }
         var phases = steps.Select(step => step.Phase).ToList();

@@ -47,6 +47,8 @@ public static class FormationPlan
         var leftovers = FormationLeftovers.Find(input);
         if (leftovers.Count > 0)
             return new FormationResult.Steps([.. leftovers.Select(view => new FormationStep.Reset(view.Member))], true);
+        if (StrayReplicas.Resets(observed).ToImmutableArray() is { IsEmpty: false } resets)
+            return new FormationResult.Steps(resets, true);
 
         var steps = FormationStepBuilder.Build(input);
         if (steps.Length > 0)

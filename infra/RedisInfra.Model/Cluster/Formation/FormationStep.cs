@@ -35,7 +35,9 @@ public abstract record FormationStep(FormationPhase Phase, string Reason, Member
         : FormationStep(FormationPhase.Prepare, "epochs must differ before nodes meet", Member);
 
     /// <summary><c>CLUSTER RESET HARD</c>: the member becomes a fresh node with another id.</summary>
-    /// <param name="Member">An empty member that remembers dead nodes, or a member that has left the cluster.</param>
+    /// <param name="Member">
+    /// An empty member that remembers dead nodes, a member that has left the cluster, or a stray replica.
+    /// </param>
     public sealed record Reset(Member Member)
         : FormationStep(FormationPhase.Prepare, "it is empty and remembers a cluster that no longer exists", Member);
 

@@ -13,7 +13,7 @@ internal static class FormationStepBuilder
     {
         var slots = Slots(input).ToList();
         var meets = Meets(input).ToList();
-        var replicas = Replicas(input).Concat(StrayReplicas.Returns(input.Observed)).ToList();
+        var replicas = Replicas(input).ToList();
         var hasChanges = slots.Count + meets.Count + replicas.Count > 0;
         var steps = ImmutableArray.CreateBuilder<FormationStep>();
         if (hasChanges)
@@ -107,7 +107,10 @@ internal static class FormationStepBuilder
         }
     }
 
-    /// <summary>Makes replicas of masters that have no slots, and won't get any as masters of new shards.</summary>
+    /// <summary>
+    /// Makes replicas of masters that have no slots and won't get any later as masters of new shards. Existing replicas
+    /// keep their masters.
+    /// </summary>
     private static IEnumerable<FormationStep.Replicate> Replicas(FormationInput input)
     {
         var replicaCounts = input.Observed.Live.Where(view => view.Self.Master is not null)
