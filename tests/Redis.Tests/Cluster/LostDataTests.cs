@@ -112,7 +112,7 @@ public sealed class LostDataTests
         Assert.Equal("OK", await pods.CliAsync(master, "SET", "{b}:late", "1"));
 
         Signals.KillGroup(master.Server!);
-        await master.UntilLoggedAsync("no server runs", pods.Deadline);
+        await master.UntilReadyAsync(false, pods.Deadline);
         await pods.UntilReadyAsync(master);
 
         await pods.UntilAsync(async () => await pods.CliAsync(master, "GET", "{b}:late") == "1");
