@@ -4,7 +4,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Sentinel;
 
-public class SentinelRulesTests
+public class SentinelHealthTests
 {
     private static readonly ObservedServer[] s_servers =
     [

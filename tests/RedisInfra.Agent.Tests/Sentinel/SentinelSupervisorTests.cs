@@ -2,7 +2,7 @@ using RedisInfra.Contract.Pods;
 
 namespace RedisInfra.Agent.Tests.Sentinel;
 
-public sealed class SentinelHealthTests
+public sealed class SentinelSupervisorTests
 {
     [Theory]
     [InlineData("", null)]
