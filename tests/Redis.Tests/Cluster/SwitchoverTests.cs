@@ -164,6 +164,8 @@ public sealed class SwitchoverTests : IAsyncLifetime
     [Fact]
     public async Task Switchover_TheReplicaCannotCatchUp_IsRecordedAsFailed()
     {
+        // The agent renews a link on which no writes arrive, and the replica would catch up on the new link.
+        await _pods.CliAsync(Replica, "CONFIG", "SET", "masterauth", "wrong");
         await _pods.CliAsync(Replica, "CLIENT", "PAUSE", "60000", "WRITE");
         await _pods.CliAsync(Master, "SET", "{b}:late", "1");
 
