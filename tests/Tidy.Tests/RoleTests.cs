@@ -39,7 +39,7 @@ public partial class RoleTests
         where declared.File.Path.Split('/').Any(IsPureFolder) && RoleWithIo.IsMatch(declared.Name)
         select declared.File.At(declared.Type, $"{declared.Name} does no I/O, so its name should end in Rules"));
 
-    [GeneratedRegex("(Checks|Checker|Monitor|Review|Reviewer|Validation|Validator|Verifier|Watch)$")]
+    [GeneratedRegex("(Checks|Checker|Monitor|Review|Reviewer|Validation|Validator|Verifier|Watch|Watchdog)$")]
     private static partial Regex OtherWordForARole { get; }
 
     [GeneratedRegex("(Check|Watcher|Guard)$")]

@@ -23,7 +23,7 @@ public class WaitingTests
         "Admin/Cluster/Migration/Rebalancer", "Kubernetes/Api/KubeClient.Watch", "Kubernetes/Api/RetryPolicy",
 
         // The beat of a loop that runs as long as other work does.
-        "Admin/Cluster/Migration/ProgressWatchdog", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
+        "Admin/Cluster/Migration/StallGuard", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
         "Kubernetes/Backups/BackupJob", "Provider/EngineWatcher",
         "Agent/Cluster/ServiceIpWatcher", "Cli/Status/StatusWatcher", "Agent/Servers/StuckClientCloser",
 

@@ -60,14 +60,14 @@ internal sealed class MoveContext(
         return Nodes.Time.GetElapsedTime(start);
     }
 
-    /// <summary>Pauses before a retry, or between two checks of work that the watchdog limits.</summary>
+    /// <summary>Pauses before a retry, or between two checks of work that the stall guard limits.</summary>
     public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
 
     public Wait StartWait(string description, TimeSpan timeout) =>
         new(description, timeout, Options.SettlePoll, Nodes.Time);
 
     /// <summary>
-    /// Starts a wait that <see cref="ProgressWatchdog"/> ends if the whole move stalls. The wait's own deadline is
+    /// Starts a wait that <see cref="StallGuard"/> ends if the whole move stalls. The wait's own deadline is
     /// later, and only matters while other slots keep moving.
     /// </summary>
     public Wait StartWait(string description) => StartWait(description, Options.StallTimeout * 2);

@@ -57,8 +57,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         using var stop = new MoveStop(_nodes.Time, _options.Timeout, cancellationToken);
         var tally = new MoveTally(_nodes.Time);
         var context = new MoveContext(_nodes, _options, tally, stop.Stop, stop.Abort);
-        using var watchdog = new ProgressWatchdog(_nodes, _options, tally, stop);
-        var watching = watchdog.RunAsync();
+        using var stallGuard = new StallGuard(_nodes, _options, tally, stop);
+        var watching = stallGuard.RunAsync();
         try
         {
             return await LoopAsync(context);
@@ -78,7 +78,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         finally
         {
-            watchdog.End();
+            stallGuard.End();
             await watching;
             await LeaveAsync(context);
         }

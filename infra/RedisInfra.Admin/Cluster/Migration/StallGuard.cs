@@ -5,7 +5,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>
 /// Runs beside a move: reports its progress several times a second, and cancels the move if it stalls.
 /// </summary>
-internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTally tally, MoveStop stop) : IDisposable
+internal sealed class StallGuard(INodes nodes, MoveOptions options, MoveTally tally, MoveStop stop) : IDisposable
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);
     private readonly CancellationTokenSource _end = new();
