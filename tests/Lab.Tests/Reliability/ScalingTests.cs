@@ -10,14 +10,14 @@ public sealed class ScalingTests : ClusterTrial
     private const string New = "orders-3-0";
 
     [LabFact]
-    public Task Out_KilledAndReverted_EndsAsDeclared() => ScaleAsync("up is killed, and set back", async () =>
+    public Task Out_KilledAndReverted_EndsAsDeclared() => ScaleAsync("up is killed, and reverted", async () =>
     {
         Project.Write(shards: "4");
         await Project.KillUpWhileSlotsMoveAsync("orders-topology", "--skip-preview");
     });
 
     [LabFact]
-    public Task In_KilledAndReverted_EndsAsDeclared() => ScaleAsync("a drain is killed, and set back", async () =>
+    public Task In_KilledAndReverted_EndsAsDeclared() => ScaleAsync("a drain is killed, and reverted", async () =>
     {
         await UpAsync(shards: "4");
         Project.Write(shards: "3");
@@ -26,7 +26,7 @@ public sealed class ScalingTests : ClusterTrial
     });
 
     [LabFact]
-    public Task In_RevertedAfterItsDrain_EndsAsDeclared() => ScaleAsync("set back right after the drain", async () =>
+    public Task In_RevertedAfterItsDrain_EndsAsDeclared() => ScaleAsync("reverted right after the drain", async () =>
     {
         await UpAsync(shards: "4");
         await using (var run = StartUp("3"))

@@ -30,7 +30,7 @@ public static class StrayReplicas
 
     /// <summary>
     /// The strays are reset, and then join as new members. After CLUSTER REPLICATE alone, a stray could be elected
-    /// before its full sync has ended, and would replace the shard's keys with those of the other shard.
+    /// before its full sync has ended, and would then serve its shard with the other shard's keys.
     /// </summary>
     internal static IEnumerable<FormationStep> Resets(ObservedCluster observed) => Find(observed)
         .Select(stray => new FormationStep.Reset(stray.Replica) { Reason = "its own shard has no replica" });

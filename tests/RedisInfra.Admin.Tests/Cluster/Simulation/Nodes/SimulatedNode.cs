@@ -218,7 +218,7 @@ internal sealed class SimulatedNode
         change.Do(Data);
         Log.Changes.Add(change);
         LogEnd = Log.Changes.Count;
-        // Redis itself goes on with slots that it has handed over when it doesn't hear of that for too long.
+        // Redis itself goes on with slots that it has given away when it doesn't hear of that for too long.
         var isLate = kind == ChangeKind.Written && Jobs.IsHandedOver(this, SimulatedKeys.Slot(key));
         if (Log.IsSuperseded || isLate)
             World.Oracle.Lose(change);
