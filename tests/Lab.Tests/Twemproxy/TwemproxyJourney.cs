@@ -42,12 +42,18 @@ public sealed class TwemproxyJourney(Journey.State state) : Journey(state)
     [Step]
     public async Task Proxy_InAContainerWithFewOpenFiles_HasRaisedItsLimit()
     {
-        const string Limits = "ulimit -Sn; grep 'open files' /proc/$(pgrep -o -x nutcracker)/limits";
         var proxy = (await Project.PodsAsync(ProxyLabel))[0].Name;
 
-        var output = await Project.KubectlAsync("exec", proxy, "--", "sh", "-c", Limits);
+        // Through a race in runc 1.1, a command of exec often starts with the hard limit, and not the container's own.
+        await Poll.UntilAsync(
+            async () => await RunInProxyAsync("ulimit -Sn") == "1024", TimeSpan.FromMinutes(1),
+            () => "a command that starts with a limit of 1,024 open files");
+        var limits = await RunInProxyAsync("grep 'open files' /proc/$(pgrep -o -x nutcracker)/limits");
 
-        Assert.Matches(@"1024\nMax open files +(\d{5,}) +\1 ", output);
+        Assert.Matches(@"^Max open files +(\d{5,}) +\1 ", limits);
+
+        Task<string> RunInProxyAsync(string script) =>
+            Project.KubectlAsync("exec", proxy, "-c", "nutcracker", "--", "sh", "-c", script);
     }
 
     [Step]
