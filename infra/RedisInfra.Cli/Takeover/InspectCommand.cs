@@ -53,18 +53,7 @@ internal sealed class InspectCommand
             _service, _nodes, _file, _pool, _master, _namespace, _context, _name, _out, _stack,
         };
         _access.AddTo(command);
-        command.SetAction(async (parsed, cancellationToken) =>
-        {
-            try
-            {
-                return await RunAsync(parsed, cancellationToken);
-            }
-            catch (Exception failure) when (failure.IsRequestFailure())
-            {
-                Terminal.Report(ErrorText.Format(failure.Message));
-                return ExitCodes.Failed;
-            }
-        });
+        command.SetAction(RunAsync);
         return command;
     }
 
