@@ -4,7 +4,7 @@ using RedisInfra.Cli.Common;
 
 namespace RedisInfra.Cli.Tests;
 
-/// <summary>The launcher where Pulumi's packages can't be restored. Its dotnet is a script.</summary>
+/// <summary>The launcher. Its dotnet is a script, which has the official Pulumi if the file "online" exists.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class LauncherTests : IDisposable
 {
@@ -13,20 +13,27 @@ public sealed class LauncherTests : IDisposable
         case $1 in
           --version) ;;
           publish)
-            echo >> "$root/builds"
-            if [ "$PulumiSdk" = official ]; then
+            echo "${2##*/} $PulumiSdk" >> "$root/builds"
+            if [ "$PulumiSdk" = official ] && [ ! -e "$root/online" ]; then
               echo 'a.csproj : error NU1101: Unable to find package Pulumi. No packages exist [a.csproj]'
               exit 1
             fi
-            mkdir -p "$2/bin/publish"
-            touch "$2"/bin/publish/{redisinfra,Runner,Bench,pulumi-stand-ins,RedisInfra.Stacks}.dll
-            echo "a -> $2/bin/publish/" ;;
+            mkdir -p "$6"
+            touch "$6"/{redisinfra,Runner,Bench,pulumi-stand-ins,RedisInfra.Stacks}.dll
+            echo "a -> $6/" ;;
           *)
+            if [ "${2:-}" = choose-sdk ]; then
+              [ ! -e "$root/tampered" ] || exit 2
+              [ -e "$root/online" ] && echo official && exit
+              echo 'falling back' >&2 && echo stand-ins && exit
+            fi
             printf %s "$REDISINFRA_CHECKED" > "$root/checked"
+            printf %s "${PulumiSdk:-}" > "$root/sdk"
             echo "ran ${1##*/} ${*:2}" ;;
         esac
         """;
 
+    private const string StandIns = "stand-ins";
     private const UnixFileMode Executable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private static readonly string[] s_firstCommand = ["up", "--stack", "dev", "--yes"];
@@ -47,27 +54,25 @@ public sealed class LauncherTests : IDisposable
             Directory.CreateDirectory(Path.Combine(_root, folder));
         foreach (var file in (string[])["redisinfra", "Directory.Build.props", "global.json"])
             File.Copy(Path.Combine(Repository.Root, file), Path.Combine(_root, file));
-        foreach (var program in (string[])["dotnet", "pulumi"])
-            Install(program);
+        Install("dotnet", DotNet);
         foreach (var notOnMacOs in (string[])["flock", "realpath"])
             Install(notOnMacOs, "exit 127");
         Install("infra/lab/check.sh", "echo 'The system is Darwin.' >&2; exit 3");
         Install("infra/lab/status.sh", "exit 1");
     }
 
-    private int Builds => File.ReadAllLines(Path.Combine(_root, "builds")).Length;
+    private string[] Builds => File.ReadAllLines(Path.Combine(_root, "builds"));
 
-    /// <summary>PULUMI_HOME is set in all of these tests, and decides nothing.</summary>
     [Fact]
-    public async Task Launcher_WithTheBareCli_BuildsWithTheStandInsWhenSourcesChange()
+    public async Task Launcher_SourcesChange_BuildsAgain()
     {
         const string Building = "redisinfra: building RedisInfra.Cli (new or changed sources)\n";
-        Assert.Equal((0, "ran redisinfra.dll status\n", Building), await RunAsync(sdk: "", "status"));
-        Assert.Equal((0, "ran redisinfra.dll status\n", ""), await RunAsync(sdk: "", "status"));
+        Assert.Equal((0, "ran redisinfra.dll status\n", Building), await RunAsync(StandIns, "status"));
+        Assert.Equal((0, "ran redisinfra.dll status\n", ""), await RunAsync(StandIns, "status"));
 
         await File.WriteAllTextAsync(Path.Combine(_root, "stacks", "New.cs"), "");
-        Assert.Equal(Building, (await RunAsync(sdk: "", "status")).Errors);
-        Assert.Equal(2, Builds);
+        Assert.Equal(Building, (await RunAsync(StandIns, "status")).Errors);
+        Assert.Equal(2, Builds.Length);
     }
 
     [Theory]
@@ -75,29 +80,60 @@ public sealed class LauncherTests : IDisposable
     [InlineData("tests/Runner", 2)]
     public async Task Launcher_StartedByACommand_OnlyTrustsTheBuildThatThisCommandChecked(string project, int builds)
     {
-        await RunAsync(sdk: "", "status");
+        await RunAsync(StandIns, "status");
         await File.WriteAllTextAsync(Path.Combine(_root, "stacks", "New.cs"), "");
         _checked = File.ReadAllText(Path.Combine(_root, "checked")).Replace("infra/RedisInfra.Cli", project);
 
-        await RunAsync(sdk: "", "status");
+        await RunAsync(StandIns, "status");
 
-        Assert.Equal(builds, Builds);
+        Assert.Equal(builds, Builds.Length);
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("official", false)]
-    public async Task Launcher_WholeInstallationOrAskedFor_WantsTheOfficialPackages(string sdk, bool isWhole)
+    [Fact]
+    public async Task Launcher_OfficialPulumiIsAvailable_DeploysWithItAndTestsWithTheStandIns()
     {
-        if (isWhole)
-            Install("pulumi-language-dotnet");
+        Install("online");
 
-        var run = await RunAsync(sdk, "status");
+        await RunAsync(sdk: "", "preview");
+        Assert.Equal("", File.ReadAllText(Path.Combine(_root, "sdk")));
+        await RunAsync(sdk: "", "test");
+        Assert.Equal(StandIns, File.ReadAllText(Path.Combine(_root, "sdk")));
+        await RunAsync(StandIns, "preview");
 
-        Assert.Equal((1, "", 1), (run.Exit, run.Output, Builds));
+        Assert.Equal((0, "ran redisinfra.dll preview\n", ""), await RunAsync(sdk: "", "preview"));
+        Assert.Equal(["Runner stand-ins", "RedisInfra.Cli official", "RedisInfra.Cli stand-ins"], Builds);
+    }
+
+    [Fact]
+    public async Task Launcher_AfterAFallback_TriesAgainOnlyForACommandThatDeploys()
+    {
+        await RunAsync(sdk: "", "status");
+        Assert.Equal("falling back\n", (await RunAsync(sdk: "", "preview")).Errors);
+
+        Install("online");
+        Assert.Equal("", (await RunAsync(sdk: "", "status")).Errors);
+        await RunAsync(sdk: "", "preview");
+
+        Assert.Equal(["Runner stand-ins", "RedisInfra.Cli stand-ins", "RedisInfra.Cli official"], Builds);
+    }
+
+    [Fact]
+    public async Task Launcher_TheChoiceIsRefused_RunsNothing()
+    {
+        await RunAsync(sdk: "", "preview");
+        Install("tampered");
+
+        Assert.Equal((ExitCodes.Refused, "", ""), await RunAsync(sdk: "", "preview"));
+    }
+
+    [Fact]
+    public async Task Launcher_OfficialPackagesAreAskedFor_NeverFallsBack()
+    {
+        var run = await RunAsync("official", "status");
+
+        Assert.Equal((1, ""), (run.Exit, run.Output));
+        Assert.Equal(["RedisInfra.Cli official"], Builds);
         Assert.Contains("RI6011", run.Errors);
-        Assert.Contains("PulumiSdk=stand-ins", run.Errors);
-        Assert.Equal(0, (await RunAsync(sdk: "stand-ins", "status")).Exit);
     }
 
     [Theory]
@@ -108,7 +144,7 @@ public sealed class LauncherTests : IDisposable
     {
         _launcher = File.CreateSymbolicLink(Path.Combine(_root, link), "redisinfra").Name;
 
-        Assert.Equal($"ran {ran}\n", (await RunAsync(sdk: "stand-ins", "test")).Output);
+        Assert.Equal($"ran {ran}\n", (await RunAsync(StandIns, "test")).Output);
     }
 
     [Theory]
@@ -129,7 +165,7 @@ public sealed class LauncherTests : IDisposable
         var runs = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => RunAsync(sdk: "", "status")));
 
         Assert.All(runs, run => Assert.Equal("ran redisinfra.dll status\n", run.Output));
-        Assert.Equal(1, Builds);
+        Assert.Equal(["Runner stand-ins", "RedisInfra.Cli stand-ins"], Builds);
     }
 
     [Fact]
@@ -172,7 +208,7 @@ public sealed class LauncherTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    private void Install(string program, string script = DotNet)
+    private void Install(string program, string script = "")
     {
         File.WriteAllText(Path.Combine(_root, program), $"#!/bin/bash\n{script}");
         File.SetUnixFileMode(Path.Combine(_root, program), Executable);
@@ -191,7 +227,6 @@ public sealed class LauncherTests : IDisposable
                 ["HOME"] = _root,
                 ["KUBECONFIG"] = "",
                 ["KUBERNETES_SERVICE_HOST"] = "",
-                ["PULUMI_HOME"] = _root,
                 ["PulumiSdk"] = sdk,
                 ["REDISINFRA_CHECKED"] = _checked,
             },

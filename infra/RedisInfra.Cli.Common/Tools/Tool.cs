@@ -8,7 +8,10 @@ internal sealed record Tool(string Name, Version Version)
     /// <summary>The names of its executables.</summary>
     public required IReadOnlyList<string> Programs { get; init; }
 
-    /// <summary>The packages of conda-forge that contain them.</summary>
+    /// <summary>A further executable that must be in the same folder, and is never started by RedisInfra.</summary>
+    public string? Companion { get; init; }
+
+    /// <summary>The packages of conda-forge that contain them; empty if it has none.</summary>
     public required IReadOnlyList<string> Packages { get; init; }
 
     /// <summary>The downloads of its makers; null if they publish no programs with checksums.</summary>

@@ -27,22 +27,25 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, report);
 
     /// <summary>The full paths of the tool's programs, in their order.</summary>
-    /// <exception cref="DiagnosticException">RI6063: no place has them.</exception>
+    /// <exception cref="UnreachableException">RI6063: no place has them, or the release doesn't answer.</exception>
+    /// <exception cref="DiagnosticException">RI6063: the installation has failed for another reason.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(Tool tool, CancellationToken cancellationToken)
     {
         var home = Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
         var installed = ProgramsIn(home, tool);
         var onPath = tool.Programs.Select(program => SearchPath.Find(variable("PATH"), program)).ToList();
         List<string> tried = [];
+        var isUnavailable = false;
+        string? unfit = null;
         var missing = onPath.IndexOf(null);
         var notInstalledByUs = onPath.OfType<string>().Except(installed);
         if (missing >= 0)
         {
             tried.Add($"PATH: it has no {tool.Programs[missing]}");
         }
-        else if (await FindWrongVersionAsync(tool, notInstalledByUs, cancellationToken) is { } problem)
+        else if (await FindProblemAsync(tool, notInstalledByUs, cancellationToken) is { } problem)
         {
-            report($"{problem}, but {tool.Needed} is needed. It isn't used.");
+            unfit = $"{problem}. It isn't used.";
             tried.Add($"PATH: {problem}");
         }
         else
@@ -53,25 +56,46 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         try
         {
             if (IsComplete(home, tool) || await InstallAsync(tool, home, tried, cancellationToken))
+            {
+                if (unfit is not null)
+                    report(unfit);
                 return installed;
+            }
+        }
+        catch (HttpRequestException failed)
+        {
+            tried.Add($"download: {failed.Message}");
+            isUnavailable = true;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
             tried.Add($"installing in {cache}: {failed.Message}");
         }
 
+        var conda = tool.Packages.Count == 0 ? "" : ", or install micromamba";
         var mirror = tool.Release is null ? "" : $", or set {tool.Release.MirrorVariable} to a mirror of its releases";
         var attempts = string.Concat(tried.Select(line => $"  {line}\n"));
         var programs = string.Join(", ", tool.Programs);
-        throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
+        var error = CommandLineErrors.ProgramMissing.At(
             tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{attempts}",
-            remedy: $"Install it and put {programs} on the PATH, or install micromamba{mirror}."));
+            remedy: $"Install it and put {programs} on the PATH{conda}{mirror}.");
+        throw isUnavailable ? new UnreachableException(error) : new DiagnosticException(error);
     }
 
     private static string[] ProgramsIn(string folder, Tool tool) =>
         [.. tool.Programs.Select(program => Path.Combine(folder, "bin", program))];
 
-    private static bool IsComplete(string folder, Tool tool) => ProgramsIn(folder, tool).All(SearchPath.IsExecutable);
+    private static bool IsComplete(string folder, Tool tool) =>
+        ProgramsIn(folder, tool).All(program => SearchPath.IsExecutable(program) && HasCompanion(tool, program));
+
+    /// <summary>Package managers link to a program, so the companion may also be beside the link's target.</summary>
+    private static bool HasCompanion(Tool tool, string program)
+    {
+        if (tool.Companion is null)
+            return true;
+        string[] files = [program, File.ResolveLinkTarget(program, returnFinalTarget: true)?.FullName ?? program];
+        return files.Any(file => SearchPath.IsExecutable(Path.Combine(Path.GetDirectoryName(file)!, tool.Companion)));
+    }
 
     private static void Delete(string folder)
     {
@@ -79,16 +103,19 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             Directory.Delete(folder, recursive: true);
     }
 
-    private static async Task<string?> FindWrongVersionAsync(
+    private static async Task<string?> FindProblemAsync(
         Tool tool, IEnumerable<string> programs, CancellationToken cancellationToken)
     {
         foreach (var program in programs)
         {
+            if (!HasCompanion(tool, program))
+                return $"{program} has no {tool.Companion} beside it";
+
             var version = await SearchPath.VersionAsync(tool, program, cancellationToken);
             if (version is null)
-                return $"{program} doesn't print its version";
+                return $"{program} doesn't print its version, but {tool.Needed} is needed";
             if (!tool.Accepts(version))
-                return $"{program} is version {version}";
+                return $"{program} is version {version}, but {tool.Needed} is needed";
         }
 
         return null;
@@ -97,6 +124,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     /// <summary>
     /// Returns whether the tool is installed now. Each installation method that fails adds its reason to the list.
     /// </summary>
+    /// <exception cref="HttpRequestException">The release, which is the last method, is unavailable.</exception>
     private async Task<bool> InstallAsync(
         Tool tool, string home, List<string> tried, CancellationToken cancellationToken)
     {
@@ -104,8 +132,12 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         await using var held = await LockAsync(tool, $"{home}.lock", cancellationToken);
         if (IsComplete(home, tool))
             return true;
-        if (await TryAsync("micromamba", (folder, deadline) => FromCondaAsync(tool, folder, deadline)))
+        if (tool.Packages.Count > 0
+            && await TryAsync("micromamba", (folder, deadline) => FromCondaAsync(tool, folder, deadline)))
+        {
             return true;
+        }
+
         if (tool.FromSystem is not null
             && await TryAsync("system packages", (folder, deadline) => FromSystemAsync(tool, folder, deadline)))
         {
@@ -203,7 +235,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     {
         report($"Installing {tool.Name} from the system's packages in {cache}.");
         await tool.FromSystem!(folder, cancellationToken);
-        if (await FindWrongVersionAsync(tool, ProgramsIn(folder, tool), cancellationToken) is { } problem)
+        if (await FindProblemAsync(tool, ProgramsIn(folder, tool), cancellationToken) is { } problem)
             throw new IOException(problem);
     }
 
@@ -216,9 +248,17 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             throw new IOException($"{release.MirrorVariable} isn't an http or https URL");
         }
 
-        report($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
-        Directory.CreateDirectory(Path.Combine(folder, "bin"));
-        foreach (var (program, target) in tool.Programs.Zip(ProgramsIn(folder, tool)))
-            await ReleaseDownload.SaveAsync(root, release, program, target, cancellationToken);
+        var bin = Directory.CreateDirectory(Path.Combine(folder, "bin")).FullName;
+        var hasReported = false;
+        var download = new ReleaseDownload(root, release, ReportOnce);
+        foreach (var program in tool.Programs)
+            await download.SaveAsync(program, bin, cancellationToken);
+
+        void ReportOnce()
+        {
+            if (!hasReported)
+                report($"Installing {tool.Name} {tool.Version} from {root.Host} in {cache}.");
+            hasReported = true;
+        }
     }
 }

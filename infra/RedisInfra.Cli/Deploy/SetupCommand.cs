@@ -1,6 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
+using RedisInfra.Kubernetes;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Deploy;
@@ -18,7 +19,7 @@ internal static class SetupCommand
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Read(parsed)), cancellationToken);
-            Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
+            Console.Error.WriteLine($"Using {PulumiSdk.Current.Description}, with {cli.Path}.");
             var variables = new Dictionary<string, string>(cli.Variables);
             var machine = new LocalMachine(console);
             // Without --yes, behave like a preview: use a running lab, but don't start a lab.
@@ -28,6 +29,7 @@ internal static class SetupCommand
             var chooser = new ClusterChooser(machine);
             if (!machine.HasKubeconfig && await chooser.EnsureAsync(request, cancellationToken) is not null)
                 variables["KUBECONFIG"] = machine.LabKubeconfig;
+            await PulumiSdk.Current.RequireFitForAsync([new KubeTarget()], cancellationToken);
             foreach (var (name, value) in variables)
                 Console.WriteLine($"export {name}={Programs.Quoted(value)}");
             return ExitCodes.Done;

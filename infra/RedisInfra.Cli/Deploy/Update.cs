@@ -93,6 +93,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterCho
         if (ClearPasswords.In(settings) is { } clear)
             Terminal.Report($"warning: {clear}");
         var state = await stack.ReadAsync(mayCreate: verb is "up" or "preview", [], cancellationToken);
+        PulumiSdk.Current.RequireSameAsIn(state);
         using var run = new StackRun(stack, state, settings, file is not null || Has("--config", "-c"));
         if (Has("--expect-no-changes"))
             run.SetVariable(FillSwitch.Variable, "true");

@@ -38,16 +38,8 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
                     + ".NET tool: see docs/reference/command-line.md."));
         }
 
-        // The official SDK needs the user's own Pulumi: the CLI that RedisInfra would install has no language host, and
-        // only the stand-ins include a language host.
-        if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))
-        {
-            throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
-                "pulumi", "Pulumi runs your program, but it isn't on the PATH.",
-                remedy: $"Install Pulumi {PulumiInstall.Tool.Needed} from https://www.pulumi.com/docs/install/."));
-        }
-
-        var path = await PulumiInstall.FindAsync(Console.Error.WriteLine, cancellationToken);
+        var installer = ToolInstaller.Create(Console.Error.WriteLine);
+        var path = (await installer.FindAsync(PulumiSdk.Current.Cli, cancellationToken)).Single();
         var variables = PulumiEnvironment.Prepare(path, project);
         LocalState.DeleteEmptyAttributeFiles(variables.GetValueOrDefault(PulumiEnvironment.Backend));
         return new(path, project.Folder, variables);

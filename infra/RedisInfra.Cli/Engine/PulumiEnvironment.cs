@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
 
@@ -10,14 +9,6 @@ internal static class PulumiEnvironment
     public const string Backend = "PULUMI_BACKEND_URL";
     private const string Home = "PULUMI_HOME";
     private const string Credentials = "PULUMI_CREDENTIALS_PATH";
-
-    /// <summary>What this program was built with: "official" or "stand-ins".</summary>
-    public static string Sdk { get; } = typeof(Project).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-        .Single(metadata => metadata.Key == "PulumiSdk").Value!;
-
-    /// <summary>The line that tells the user what runs.</summary>
-    public static string Describe(string cli) =>
-        $"Pulumi: {cli}, with {(Sdk == "official" ? "the official packages" : "stand-ins for its plugins")}.";
 
     /// <summary>Creates the files that the variables name, and returns the variables.</summary>
     public static IReadOnlyDictionary<string, string> Prepare(string cli, Project project)
@@ -31,10 +22,10 @@ internal static class PulumiEnvironment
         var variables = new Dictionary<string, string>
         {
             ["PATH"] = string.Join(Path.PathSeparator, neededFolders.Except(path).Concat(path)),
-            ["PulumiSdk"] = Sdk,
+            [PulumiSdk.Variable] = PulumiSdk.Current.Name,
         };
         var login = Variable(Credentials) ?? Variable(Home) ?? Path.Combine(LocalState.UserFolder, ".pulumi");
-        if (Sdk != "official")
+        if (!PulumiSdk.Current.IsOfficial)
         {
             var home = Programs.PrepareStandInHome();
             variables[Home] = home;

@@ -33,11 +33,12 @@ public static class LabErrors
         Remedy: "Read its messages, and its logs in ~/.cache/redisinfra/lab/log. Then run `./redisinfra lab down` and "
             + "`./redisinfra lab up`.");
 
-    public static readonly DiagnosticDescriptor PulumiPackagesMissing = new(
+    public static readonly DiagnosticDescriptor PulumiSdk = new(
         "RI6011",
-        Text: "The packages Pulumi, Pulumi.Kubernetes and Pulumi.Random can't be restored.",
-        Cause: "The build uses them if a whole installation of Pulumi is on the PATH, or PulumiSdk=official is set.",
-        Remedy: "Configure a NuGet source that has the packages, or set PulumiSdk=stand-ins.");
+        Text: "The official Pulumi isn't available, or the stack was deployed with another SDK.",
+        Cause: "Unless PulumiSdk is set, the stand-ins only deploy to a local cluster, and a stack keeps its SDK.",
+        Remedy: "Give NuGet a source that has the packages Pulumi, Pulumi.Kubernetes and Pulumi.Random, and install "
+            + "Pulumi: see docs/reference/command-line.md#the-pulumi-cli.");
 
     public static readonly DiagnosticDescriptor AnotherClusterIsConfigured = new(
         "RI6024",

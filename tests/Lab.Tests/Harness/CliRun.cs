@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 
 namespace Lab.Tests.Harness;
 
@@ -18,6 +19,7 @@ internal sealed class CliRun : IAsyncDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            Environment = { [PulumiSdk.Variable] = PulumiSdk.Current.Name },
         };
         foreach (var (name, value) in environment)
             start.Environment[name] = value;

@@ -1,5 +1,8 @@
 using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Cli.Engine;
 
 namespace RedisInfra.Cli.Tests.Deploy;
 
@@ -68,17 +71,37 @@ public sealed class ExitCodeTests : IDisposable
     [SupportedOSPlatform("linux")]
     public async Task Status_CliThatWarns_ReadsItsOutputAlone()
     {
-        var cli = Path.Combine(_folder, "pulumi");
-        var real = await PulumiInstall.FindAsync(Console.WriteLine, CancellationToken.None);
-        await File.WriteAllTextAsync(cli, $"#!/bin/sh\necho 'warning: a new version' >&2\nexec '{real}' \"$@\"\n");
-        File.SetUnixFileMode(cli, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        _path = $"{_folder}:{_path}";
+        await WrapPulumiAsync("echo 'warning: a new version' >&2");
 
         Assert.Equal(0, (await RunAsync("config", "set", "--", "note", "-@1")).Exit);
         Assert.Contains("-@1", (await RunAsync("config", "get", "note")).Output.Split('\n'));
         var (exit, text) = await RunAsync("status", "--json");
 
         Assert.True(exit == 0, text);
+    }
+
+    /// <summary>Since version 3.229, Pulumi takes no lock for a preview. The other run ends before an import.</summary>
+    [Fact]
+    [SupportedOSPlatform("linux")]
+    public async Task Destroy_PendingOperationOfARunOnAnotherMachine_ImportsNoOlderState()
+    {
+        await SetStateAsync("""
+            "resources": [{ "urn": "urn:pulumi:dev::redis-infra::pulumi:pulumi:Stack::redis-infra-dev",
+              "type": "pulumi:pulumi:Stack" }],
+            "pending_operations": [{ "type": "creating", "resource": {
+              "urn": "urn:pulumi:dev::redis-infra::random:index/randomPassword:RandomPassword::a",
+              "type": "random:index/randomPassword:RandomPassword", "custom": true } }]
+            """);
+        var locks = Directory.CreateDirectory(Path.Combine(_folder, ".pulumi/locks/organization/redis-infra/dev"));
+        await File.WriteAllTextAsync(
+            Path.Combine(locks.FullName, "a.json"),
+            """{ "pid": 12, "username": "ann", "hostname": "agent-7", "timestamp": "2026-12-26T03:00:00Z" }""");
+        await WrapPulumiAsync($"""case "$*" in *--preview-only*) exit ;; *"stack import"*) rm -r '{locks}' ;; esac""");
+
+        var (exit, text) = await RunAsync("destroy", "--yes", "--skip-preview");
+
+        Assert.True(exit == ExitCodes.Refused, $"exit code {exit}:\n{text}");
+        Assert.Matches("RI5002.*ann on agent-7", text);
     }
 
     /// <summary>The stack files of this repository, which users copy.</summary>
@@ -137,6 +160,30 @@ public sealed class ExitCodeTests : IDisposable
     public async Task Preview_UnknownFlag_Exits2() =>
         Assert.Equal(ExitCodes.Refused, (await RunAsync("preview", "--stack", "dev", "--no-such-flag")).Exit);
 
+    /// <summary>Writes the backend's own file, because an import would drop pending operations.</summary>
+    private async Task SetStateAsync(string deployment)
+    {
+        Assert.Equal(0, (await RunAsync("config", "set", "note", "creates the stack")).Exit);
+        var checkpoint = Path.Combine(_folder, ".pulumi/stacks/redis-infra/dev.json");
+        var state = JsonNode.Parse(await File.ReadAllTextAsync(checkpoint))!;
+        state["checkpoint"]!["latest"] = JsonNode.Parse($"{{ {deployment} }}");
+        await File.WriteAllTextAsync(checkpoint, state.ToJsonString());
+    }
+
+    /// <summary>Puts a pulumi on the PATH that runs a line of shell before it becomes the real one.</summary>
+    [SupportedOSPlatform("linux")]
+    private async Task WrapPulumiAsync(string line)
+    {
+        var tool = PulumiSdk.Current.Cli;
+        var real = (await ToolInstaller.Create(Console.WriteLine).FindAsync(tool, CancellationToken.None)).Single();
+        var cli = Path.Combine(_folder, "pulumi");
+        await File.WriteAllTextAsync(cli, $"#!/bin/sh\n{line}\nexec '{real}' \"$@\"\n");
+        File.SetUnixFileMode(cli, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        if (tool.Companion is { } host)
+            File.CreateSymbolicLink(Path.Combine(_folder, host), Path.Combine(Path.GetDirectoryName(real)!, host));
+        _path = $"{_folder}:{_path}";
+    }
+
     private void Write(string shards) => File.WriteAllText(Path.Combine(_folder, "Pulumi.dev.yaml"), $$"""
         config:
           kubernetes:kubeconfig: {{Path.Combine(_folder, "closed")}}
@@ -152,6 +199,7 @@ public sealed class ExitCodeTests : IDisposable
         Path.GetTempPath(),
         [
             "PULUMI_CONFIG_PASSPHRASE=test", $"PULUMI_BACKEND_URL=file://{_folder}", $"PATH={_path}",
+            "PULUMI_K8S_DELETE_UNREACHABLE=true",
             .. CommandLine.RedisInfra, verb, "--cwd", _folder, .. more,
         ]);
 }

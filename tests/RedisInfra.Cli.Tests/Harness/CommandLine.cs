@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Engine;
 
 namespace RedisInfra.Cli.Tests.Harness;
 
@@ -20,7 +21,8 @@ internal static class CommandLine
         using var deadline = new CancellationTokenSource(limit);
         var lines = new List<string>();
         const string InFolder = """cd "$0" && exec env "$@" """;
-        var exit = await Child.RunAsync("sh", ["-c", InFolder, folder, .. command], lines.Add, deadline.Token);
+        var sdk = $"{PulumiSdk.Variable}={PulumiSdk.Current.Name}";
+        var exit = await Child.RunAsync("sh", ["-c", InFolder, folder, sdk, .. command], lines.Add, deadline.Token);
         return (exit, string.Join('\n', lines));
     }
 }

@@ -1,10 +1,9 @@
 using System.Formats.Tar;
-using System.IO.Compression;
-using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Redis.Diagnostics;
+using static RedisInfra.Cli.Tests.Tools.ReleaseServer;
 
 namespace RedisInfra.Cli.Tests.Tools;
 
@@ -12,12 +11,12 @@ public sealed class PulumiInstallTests : IDisposable
 {
     private const string Checksums = "v3.125.0/pulumi-3.125.0-checksums.txt";
     private const string Own = "cache/pulumi-3.125.0/bin/pulumi";
-    private static readonly string s_archive = PulumiInstall.Tool.Release!.FileOf("pulumi").Path;
+    private static readonly string s_archive = PulumiInstall.CliOnly.Release!.FileOf("pulumi").Path;
     private static readonly string s_name = Path.GetFileName(s_archive);
 
     /// <summary>The archives of these tests don't have the checksums of the real ones.</summary>
     private static readonly Tool s_tool =
-        PulumiInstall.Tool with { Release = PulumiInstall.Tool.Release! with { Checksums = [] } };
+        PulumiInstall.CliOnly with { Release = PulumiInstall.CliOnly.Release! with { Checksums = [] } };
 
     private readonly Machine _machine = new();
 
@@ -50,7 +49,7 @@ public sealed class PulumiInstallTests : IDisposable
         var program = await _machine.AddAsync("pulumi", script);
 
         await AssertInstallsAsync();
-        Assert.Equal($"{program} {reason}, but 3.125 or newer is needed. It isn't used.", _machine.Told.First());
+        Assert.Equal($"{program} {reason}, but 3.125 or newer is needed. It isn't used.", _machine.Told.Last());
     }
 
     [Fact]
@@ -143,7 +142,7 @@ public sealed class PulumiInstallTests : IDisposable
     public async Task Find_MirrorWithAnotherArchiveAndItsChecksum_Refuses()
     {
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => _machine.Installer.FindAsync(PulumiInstall.Tool, _machine.Token));
+            () => _machine.Installer.FindAsync(PulumiInstall.CliOnly, _machine.Token));
 
         Assert.Contains($"download: {s_name} doesn't have the published checksum", refused.Message);
     }
@@ -179,7 +178,7 @@ public sealed class PulumiInstallTests : IDisposable
             Entry("../../../escaped"), Entry("pulumi/../../../../pulumi"), Entry($"{_machine.Root}/escaped"),
             new PaxTarEntry(TarEntryType.SymbolicLink, "pulumi/pulumi") { LinkName = "/bin/sh" });
 
-        Assert.Contains($"download: {s_name} has no file pulumi/pulumi", await RefusalAsync());
+        Assert.Contains($"download: {s_name} has no file pulumi", await RefusalAsync());
     }
 
     [Fact]
@@ -232,20 +231,11 @@ public sealed class PulumiInstallTests : IDisposable
         Assert.Equal([Checksums, s_archive], Server.Requests);
     }
 
-    private static string Sha256(byte[] file) => Convert.ToHexStringLower(SHA256.HashData(file));
-
-    private static PaxTarEntry Entry(string name) =>
-        new(TarEntryType.RegularFile, name) { DataStream = new MemoryStream(Encoding.ASCII.GetBytes(name)) };
-
     private void Publish(params TarEntry[] entries)
     {
-        var archive = new MemoryStream();
-        using (var tar = new TarWriter(new GZipStream(archive, CompressionLevel.Fastest)))
-            Array.ForEach(entries, tar.WriteEntry);
-
-        Server.Files[s_archive] = archive.ToArray();
-        Server.Files[Checksums] =
-            Encoding.ASCII.GetBytes($"{Sha256([])}  other.zip\n{Sha256(archive.ToArray())}  {s_name}\n");
+        var archive = Archive(entries);
+        Server.Files[s_archive] = archive;
+        Server.Files[Checksums] = Encoding.ASCII.GetBytes($"{Sha256([])}  other.zip\n{Sha256(archive)}  {s_name}\n");
     }
 
     private async Task<string> FindAsync() =>
@@ -261,7 +251,7 @@ public sealed class PulumiInstallTests : IDisposable
 
     private async Task<string> RefusalAsync()
     {
-        var refused = await Assert.ThrowsAsync<DiagnosticException>(FindAsync);
+        var refused = await Assert.ThrowsAnyAsync<DiagnosticException>(FindAsync);
         Assert.Empty(_machine.Files);
         return refused.Message;
     }

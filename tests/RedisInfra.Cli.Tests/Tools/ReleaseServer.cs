@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
+using System.Formats.Tar;
+using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using System.Text;
 
 namespace RedisInfra.Cli.Tests.Tools;
@@ -25,6 +28,21 @@ internal sealed class ReleaseServer : IDisposable
 
     /// <summary>Called with the path when half of a file is sent. False ends the connection there.</summary>
     public Func<string, Task<bool>> Halfway { get; set; } = _ => Task.FromResult(true);
+
+    /// <summary>A .tar.gz with these entries.</summary>
+    public static byte[] Archive(params TarEntry[] entries)
+    {
+        var archive = new MemoryStream();
+        using (var tar = new TarWriter(new GZipStream(archive, CompressionLevel.Fastest)))
+            Array.ForEach(entries, tar.WriteEntry);
+        return archive.ToArray();
+    }
+
+    /// <summary>A file whose content is its name.</summary>
+    public static PaxTarEntry Entry(string name) =>
+        new(TarEntryType.RegularFile, name) { DataStream = new MemoryStream(Encoding.ASCII.GetBytes(name)) };
+
+    public static string Sha256(byte[] file) => Convert.ToHexStringLower(SHA256.HashData(file));
 
     public void Dispose() => _listener.Dispose();
 

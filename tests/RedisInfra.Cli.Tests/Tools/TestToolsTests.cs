@@ -24,7 +24,7 @@ public sealed class TestToolsTests : IDisposable
         var checksum = Convert.ToHexString(SHA256.HashData(archive.ToArray()));
         _machine.Server.Files["a.zip"] = archive.ToArray();
         _machine.Server.Files["SUMS"] = Encoding.ASCII.GetBytes($"Hash: SHA1\n\n{checksum}  a.zip\n");
-        var tool = PulumiInstall.Tool with { Release = new("", "MIRROR", _ => new("a.zip", "SUMS", "v1/program")) };
+        var tool = PulumiInstall.CliOnly with { Release = new("", "MIRROR", _ => new("a.zip", "SUMS", "v1/program")) };
 
         var programs = await _machine.Installer.FindAsync(tool, _machine.Token);
 

@@ -40,7 +40,8 @@ internal sealed class KubernetesProvider(
     public override Task<CheckResponse> CheckConfig(CheckRequest request, CancellationToken cancellationToken) =>
         Task.FromResult(new CheckResponse
         {
-            Inputs = request.NewInputs,
+            // This gets into the state, where redisinfra reads which providers have deployed the stack.
+            Inputs = request.NewInputs.SetItem("standIn", new PropertyValue("true")),
             Failures = request.NewInputs.Text("cluster") is { Length: > 0 } cluster
                 ? [new CheckFailure("cluster", Messages.ClusterKey(cluster))] : [],
         });
