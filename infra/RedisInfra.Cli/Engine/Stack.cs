@@ -19,6 +19,10 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
     public bool IsDevStackOfClone =>
         Name.Split('/')[^1] == "dev" && File.Exists(Path.Combine(Project.Folder, Repository.Solution));
 
+    /// <summary>False for Pulumi Cloud, whose server keeps runs apart instead.</summary>
+    public bool HasLockFiles => Cli.Variables.GetValueOrDefault(PulumiEnvironment.Backend) is { } backend
+        && !backend.StartsWith("http", StringComparison.Ordinal);
+
     /// <summary>The beginning of the URNs of its resources.</summary>
     public string UrnPrefix => $"urn:pulumi:{Name.Split('/')[^1]}::{Project.File.Text("name")}";
 

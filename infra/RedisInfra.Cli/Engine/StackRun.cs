@@ -139,11 +139,7 @@ internal sealed class StackRun : IDisposable
     /// </summary>
     private async Task RequireAbandonedStateAsync(CancellationToken cancellationToken)
     {
-        // Pulumi has no command that reads the lock. This preview takes the lock first, and refreshes nothing.
-        var root = $"urn:pulumi:{_stack.Name.Split('/')[^1]}::none::pulumi:pulumi:Stack::none";
-        var probe = await ReadAsync(["refresh", "--preview-only", $"--target={root}"], cancellationToken);
-        if (probe.Refusal is { } refusal)
-            throw new DiagnosticException(refusal);
+        await RequireNoLockAsync(cancellationToken);
         if (_cleanupLock is null)
         {
             throw OtherRun(
@@ -154,6 +150,22 @@ internal sealed class StackRun : IDisposable
         var current = await _stack.ReadAsync(mayCreate: false, [], cancellationToken);
         if (!JsonNode.DeepEquals(_state, current))
             throw OtherRun("Another run has changed the stack since this command has started.");
+    }
+
+    /// <summary>
+    /// Pulumi has no command that reads the lock, and its previews don't take it. A rename takes it in every version,
+    /// and then refuses the name that the stack already has.
+    /// </summary>
+    private async Task RequireNoLockAsync(CancellationToken cancellationToken)
+    {
+        if (!_stack.HasLockFiles)
+            return;
+
+        var probe = await RetryAfterStaleLockAsync(
+            () => _stack.Cli.ReadAsync(["stack", "rename", _stack.Name, .. _stack.Option], cancellationToken),
+            cancellationToken);
+        if (!probe.Errors.Contains("already exists", StringComparison.Ordinal))
+            probe.Required("stack rename");
     }
 
     /// <summary>The refusal of a command because another run works on the stack.</summary>
