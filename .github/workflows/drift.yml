@@ -18,7 +18,7 @@ jobs:
         stack: ${{ fromJSON(vars.STACKS) }}
     environment: ${{ matrix.stack }}-drift
     steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
