@@ -169,7 +169,7 @@ jobs:
       - if: failure()
         run: kubectl describe pods
 
-  # This job may write and has the NuGet key, so it runs no code of the repository. Each step can be run again: it adds
+  # This job may write and publish to NuGet, so it runs no code of the repository. Each step can be run again: it adds
   # what is missing, and keeps what is already published.
   publish:
     if: github.event_name == 'push'
@@ -187,11 +187,11 @@ jobs:
     steps:
       - name: Check the settings
         run: |
-          : "${KEY:?The secret NUGET_API_KEY is missing. Add it, and run this job again.}"
+          : "${NUGET_USER:?The variable NUGET_USER is missing. Add it, and run this job again.}"
           : "${REGISTRY:?The variable IMAGE_REGISTRY is missing. Add it, and run this job again.}"
         env:
           REGISTRY: ${{ vars.IMAGE_REGISTRY }}
-          KEY: ${{ secrets.NUGET_API_KEY }}
+          NUGET_USER: ${{ vars.NUGET_USER }}
       - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           name: release
@@ -221,12 +221,17 @@ jobs:
           gh release edit "$TAG" --draft=false --prerelease="$prerelease"
         env:
           GH_TOKEN: ${{ github.token }}
+      # NuGet trusts this workflow, and gives it a key that is valid for an hour.
+      - uses: NuGet/login@8d196754b4036150537f80ac539e15c2f1028841 # v1.2.0
+        id: nuget
+        with:
+          user: ${{ vars.NUGET_USER }}
       # The packages come from the GitHub release, so that they match its provider even if the build was repeated.
       # RedisInfra.Cli only refers to the packages for each platform, and so follows them.
       - name: Publish the NuGet packages
         run: |
           gh release download "$TAG" --pattern '*nupkg' --dir published --clobber
-          feed=${SOURCE:-$(dotnet nuget list source --format short | awk '/^E.* https:/ && !found++ { print $2 }')}
+          feed=$(dotnet nuget list source --format short | awk '/^E.* https:/ && !found++ { print $2 }')
           push() { dotnet nuget push "$@" --source "$feed" --api-key "$KEY" --skip-duplicate; }
           for package in published/RedisInfra.{Components.*,Cli.[a-z]*,Cli."${TAG#v}"}.nupkg; do
             push "$package" --no-symbols
@@ -235,8 +240,7 @@ jobs:
         env:
           DOTNET_NOLOGO: true
           GH_TOKEN: ${{ github.token }}
-          SOURCE: ${{ vars.NUGET_SOURCE }}
-          KEY: ${{ secrets.NUGET_API_KEY }}
+          KEY: ${{ steps.nuget.outputs.NUGET_API_KEY }}
       - name: Publish the image of twemproxy
         if: ${{ !cancelled() && steps.release.outcome == 'success' }}
         run: |
