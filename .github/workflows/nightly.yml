@@ -27,7 +27,6 @@ jobs:
       options: --privileged --cgroupns=host --init
       volumes: [/lab]
     env:
-      PulumiSdk: stand-ins
       LAB_HOME: /lab
       NAME: ${{ matrix.name }}
       FILTER: ${{ matrix.filter }}

@@ -15,8 +15,6 @@ jobs:
     container:
       image: docker.io/library/debian:bookworm
       options: --init --shm-size=4g --cap-add SYS_ADMIN --security-opt apparmor=unconfined
-    env:
-      PulumiSdk: stand-ins
     steps:
       - run: |
           apt-get update
@@ -41,11 +39,9 @@ jobs:
 
   macos:
     runs-on: macos-15
-    timeout-minutes: 45
+    timeout-minutes: 60
     permissions:
       contents: read
-    env:
-      PulumiSdk: stand-ins
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -53,8 +49,9 @@ jobs:
       - uses: actions/setup-dotnet@0f4a354dd5547a28c70b7853dbd95d5b67886e73 # v6.1.0
         with:
           dotnet-version: 11.0.x
-      - run: ./redisinfra test unit
+      - run: brew install redis
+      - run: ./redisinfra test --no-lab
       - name: Build the command, and preview without a cluster
-        run: ./redisinfra preview --stack dev
+        run: PulumiSdk=official ./redisinfra preview --stack dev
       - name: Build the packages and the provider
-        run: PLATFORMS=osx-arm64 .ci/release "$RUNNER_TEMP/release" -p:RunAnalyzers=false
+        run: PulumiSdk=official PLATFORMS=osx-arm64 .ci/release "$RUNNER_TEMP/release" -p:RunAnalyzers=false
