@@ -37,6 +37,38 @@ jobs:
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
       - run: ./redisinfra test all --no-lab
 
+  # What a newcomer runs. With PulumiSdk set, a failed download is an error, and doesn't lead to the stand-ins.
+  official:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    env:
+      PulumiSdk: official
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@0f4a354dd5547a28c70b7853dbd95d5b67886e73 # v6.1.0
+        with:
+          dotnet-version: 11.0.x
+      - uses: helm/kind-action@ea822c7bf1874f08e5a491df991c228edffc3376 # v1.15.2
+        with:
+          cluster_name: kind
+      - name: Remove the runner's Pulumi, so that the first command has to install one
+        run: sudo rm -f /usr/local/bin/pulumi*
+      - run: ./redisinfra up --stack dev --yes
+      - run: ./redisinfra status --stack dev
+      - run: ./redisinfra destroy --stack dev --yes
+      - if: failure()
+        run: kubectl describe pods
+      - uses: pulumi/actions@0ce33695f880624d4f27bd6db25e680c7df4d551 # v7.2.0
+        with:
+          pulumi-version: latest
+      # This category has the tests that start the whole command.
+      - name: Test the command line with the newest Pulumi CLI
+        run: dotnet test tests/RedisInfra.Cli.Tests --configuration Release --filter Category=Default
+
   macos:
     runs-on: macos-15
     timeout-minutes: 60
