@@ -53,16 +53,17 @@ jobs:
       - run: ./redisinfra test "$NAME" ${FILTER:+--filter "$FILTER"} ${MINUTES:+--minutes "$MINUTES"}
 
   smoke:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.runner || 'ubuntu-24.04' }}
     timeout-minutes: 60
     permissions:
       contents: read
-    # First the default images, and then the newest version of each engine on the newest Kubernetes.
+    # First the default images on x64 and ARM, and then the newest version of each engine on the newest Kubernetes.
     strategy:
       fail-fast: false
       matrix:
         include:
           - { engine: redis }
+          - { engine: redis, runner: ubuntu-24.04-arm }
           - { engine: redis, newest: "docker.io/library/redis:latest" }
           - { engine: valkey, newest: "docker.io/valkey/valkey:latest" }
     env:
@@ -78,6 +79,8 @@ jobs:
         with:
           dotnet-version: 11.0.x
       - uses: pulumi/actions@0ce33695f880624d4f27bd6db25e680c7df4d551 # v7.2.0
+        with:
+          pulumi-version: latest
       # Each release of kind runs the newest Kubernetes of its time.
       - name: Find the newest versions
         id: newest
@@ -100,4 +103,4 @@ jobs:
           kind load docker-image localhost/twemproxy:smoke
       - run: PATH="$PWD:$PATH" tests/smoke/topologies.sh
       - if: failure()
-        run: kubectl describe pods
+        run: kubectl describe pods --namespace smoke

@@ -167,7 +167,7 @@ jobs:
         if: ${{ !matrix.upgrade || env.PREVIOUS }}
         run: tests/smoke/topologies.sh
       - if: failure()
-        run: kubectl describe pods
+        run: kubectl describe pods --all-namespaces
 
   # This job may write and publish to NuGet, so it runs no code of the repository. Each step can be run again: it adds
   # what is missing, and keeps what is already published.

@@ -1,6 +1,6 @@
-# The stack of the smoke test on kind: each topology with its default images, TLS, monitoring, and a user
-# where it has users.
+# The stack of the smoke test: each topology with its default images, TLS, monitoring, and a user where it has users.
 config:
+  kubernetes:namespace: smoke
   redis-infra:images:
     twemproxy: localhost/twemproxy:smoke
   redis-infra:redis:
@@ -13,6 +13,8 @@ config:
       users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
       storage: { claims: { size: 1Gi } }
       resources: { cpu: 20m, memory: 256Mi }
+      # Only once a year, because a backup while the keys are deleted would become the latest.
+      backups: { to: { claim: { name: backups } }, schedule: 0 0 1 7 *, testSchedule: 0 0 1 7 * }
     # New versions of Redis need another configuration for a cluster without TLS.
     plain:
       topology: cluster
@@ -38,6 +40,17 @@ config:
       monitoring: {}
       pools:
         main: { shards: 2, storage: { claims: { size: 1Gi } }, resources: { cpu: 20m, memory: 256Mi } }
+    valkey:
+      topology: cluster
+      engine: valkey
+      replicasPerShard: 0
+      placement: { faultTolerance: none }
+      tls: {}
+      monitoring: {}
+      users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]
+      storage: { claims: { size: 1Gi } }
+      resources: { cpu: 20m, memory: 256Mi }
+      backups: { to: { claim: { name: backups } }, schedule: 0 0 1 7 *, testSchedule: 0 0 1 7 * }
     zookeeper:
       topology: zookeeper
       tls: {}
