@@ -70,8 +70,9 @@ internal static class RestartRules
             var isAgent = $"{currentMap["name"]}" == PodLayout.Agent;
             return keys.SelectMany(key =>
             {
-                // Neither "name" nor the key of a label tells the user what changes, so the outer property is named.
-                var names = Differences(currentMap[key], nextMap[key], key == "name" || name == "labels" ? name : key);
+                // These keys don't tell the user what changes, so the outer property is named.
+                var isVague = key is "name" or "value" || name == "labels";
+                var names = Differences(currentMap[key], nextMap[key], isVague ? name : key);
                 return isAgent && key == "resources" ? names.Select(resource => $"the agent's {resource}") : names;
             });
         }

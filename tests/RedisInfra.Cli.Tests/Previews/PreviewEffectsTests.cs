@@ -93,6 +93,19 @@ public sealed class PreviewEffectsTests
             """;
     }
 
+    [Fact]
+    public void In_OtherValueOfAVariable_NamesTheEnvironment()
+    {
+        _preview.AddChild("update", StatefulSet, "orders-0", WithHeap("256"), WithHeap("320"));
+
+        Assert.Equal(["restart: orders: 2 pods restart, because of env"], Lines());
+
+        static string WithHeap(string size) => $$"""
+            { "spec": { "replicas": 2, "template": { "spec": {
+              "containers": [{ "env": [{ "name": "HEAP_MB", "value": "{{size}}" }] }] } } } }
+            """;
+    }
+
     [Theory]
     [InlineData("agent", "a new agent")]
     [InlineData("config", "configuration")]
