@@ -59,11 +59,10 @@ internal sealed partial class SdkChooser(ToolInstaller installer, Tool pulumi, s
     /// <returns>Why the packages are unavailable; null if they are restored.</returns>
     private async Task<string?> TryRestoreAsync(CancellationToken cancellationToken)
     {
-        string[] restore =
-        [
-            "DOTNET_CLI_UI_LANGUAGE=en", dotnet, "restore", Path.Combine(Repository.Root, ".ci", "dependencies"),
-            "-p:PulumiSdk=official", "--verbosity", "normal",
-        ];
+        // By default, NuGet tries a source that refuses connections six times.
+        string[] variables = ["DOTNET_CLI_UI_LANGUAGE=en", "NUGET_ENHANCED_MAX_NETWORK_TRY_COUNT=2"];
+        var project = Path.Combine(Repository.Root, ".ci", "dependencies");
+        string[] restore = [.. variables, dotnet, "restore", project, "-p:PulumiSdk=official", "--verbosity", "normal"];
         using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var errors = new List<string>();
         try
