@@ -1,7 +1,4 @@
-using System.Collections.Concurrent;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
@@ -17,7 +14,7 @@ namespace RedisInfra.Admin.Cluster.Formation;
 /// <summary>Carries out single steps. Each may be repeated.</summary>
 internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, FormerOptions options)
 {
-    private readonly ConcurrentDictionary<string, Task<string[]>> _addresses = new(StringComparer.Ordinal);
+    private readonly MemberIntroducer _introducer = new(nodes);
 
     /// <summary>Runs the steps of one phase: members in parallel, the steps of each member in order.</summary>
     public async Task RunPhaseAsync(
@@ -47,7 +44,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
                 nodes.CopyFunctionsAsync(copy.From, copy.Member, cancellationToken),
             FormationStep.TakeOver promotion => PromoteAsync(promotion, cancellationToken),
             FormationStep.AddSlots add => AddSlotsAsync(observed, add, cancellationToken),
-            FormationStep.Meet meet => MeetAsync(observed, meet, cancellationToken),
+            FormationStep.Meet meet => _introducer.MeetAsync(observed, meet.Member, meet.Others, cancellationToken),
             FormationStep.AwaitMembership => SettleAsync(FindUnknownMember, cancellationToken),
             FormationStep.Replicate replicate => SendAsync(replicate.Member, cancellationToken,
                 "CLUSTER", "REPLICATE", IdOf(observed, replicate.Master).Value),
@@ -88,52 +85,6 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
                 .. add.Slots.Ranges.SelectMany(range => new[] { $"{range.First}", $"{range.Last}" })]
             : ["CLUSTER", "ADDSLOTS", .. add.Slots.Select(slot => $"{slot}")];
         await SendAsync(add.Member, cancellationToken, words);
-    }
-
-    private async Task MeetAsync(ObservedCluster observed, FormationStep.Meet meet, CancellationToken cancellationToken)
-    {
-        var addresses = await Task.WhenAll(meet.Others
-            .Select(other => _addresses.GetOrAdd(other.Name, _ => AddressAsync(observed, other, cancellationToken))));
-        var commands = addresses.Select(address => RespCommand.Create(["CLUSTER", "MEET", .. address])).ToList();
-        await nodes.ExecuteAsync(meet.Member, commands, cancellationToken);
-    }
-
-    /// <summary>
-    /// The address at which other members reach this member: IP, port and bus port. CLUSTER MEET accepts no names.
-    /// </summary>
-    private async Task<string[]> AddressAsync(
-        ObservedCluster observed, Member member, CancellationToken cancellationToken)
-    {
-        var self = observed.ViewOf(member)?.Self ?? throw new InvalidOperationException("bug in RedisInfra: no view");
-        var ip = member.GossipIp;
-        if (ip is null)
-        {
-            var announced = await nodes.ExecuteAsync(member,
-                [RespCommand.Create("CONFIG", "GET", "cluster-announce-ip")], cancellationToken);
-            ip = announced[0].Items.Count > 1 ? announced[0].Items[1].Text : "";
-        }
-        if (ip.Length == 0)
-        {
-            ip = await nodes.GossipIpAsync(member, cancellationToken)
-                ?? await ResolveAsync(member.Host, cancellationToken) ?? self.Ip;
-        }
-        if (ip.Length == 0)
-            throw new IOException($"the IP of {member.Name}, which CLUSTER MEET needs, isn't known");
-        return [ip, $"{self.Port}", $"{self.BusPort}"];
-    }
-
-    private static async Task<string?> ResolveAsync(string host, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var addresses = await Dns.GetHostAddressesAsync(host, cancellationToken);
-            return addresses.OrderBy(address => address.AddressFamily == AddressFamily.InterNetwork ? 0 : 1)
-                .FirstOrDefault()?.ToString();
-        }
-        catch (SocketException)
-        {
-            return null;
-        }
     }
 
     private static NodeId IdOf(ObservedCluster observed, Member member) =>
