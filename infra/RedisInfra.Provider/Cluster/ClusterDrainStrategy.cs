@@ -165,8 +165,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         };
         var target = await ShownMoves.OfDrain(Environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
         request = request with { Target = target };
-        var leaving = request.Leaving.Select(member => member.Name);
-        await SeedPods.SetAsync(session.Client, leaving, isSeed: false, cancellationToken);
+        var leavingOrChanging = request.Leaving.Select(member => member.Name).Concat(request.OldShardsByMember.Keys);
+        await SeedPods.SetAsync(session.Client, leavingOrChanging, isSeed: false, cancellationToken);
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
         await Log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)

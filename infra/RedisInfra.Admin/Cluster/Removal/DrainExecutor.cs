@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Contract.Pods;
@@ -17,10 +18,9 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     public Task RunAsync(RemovalStep step, CancellationToken cancellationToken) => step switch
     {
         RemovalStep.Switchover switchover => SwitchOverAsync(switchover, cancellationToken),
-        RemovalStep.Follow follow => nodes.ExecuteAsync(follow.Member,
-            [RespCommand.Create("CLUSTER", "REPLICATE", IdOf(follow.Master).Value)], cancellationToken),
+        RemovalStep.Follow follow => FollowAsync(follow, cancellationToken),
         RemovalStep.Forget forget => nodes.ForgetAsync(forget.At, forget.Ids, cancellationToken),
-        RemovalStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
+        RemovalStep.Reset reset => ResetLeavingAsync(reset.Member, cancellationToken),
         RemovalStep.Retire retire => RetireAsync(retire.Member, cancellationToken),
         _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} can't be carried out"),
     };
@@ -55,6 +55,47 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
         }
     }
 
+    /// <summary>
+    /// Gives a member another master. A replica first starts over as a new member: Redis doesn't elect a member that
+    /// has never had a link, and we never prefer one without keys (hazard 22).
+    /// </summary>
+    private async Task FollowAsync(RemovalStep.Follow step, CancellationToken cancellationToken)
+    {
+        // A member that is alone may have been reset by a run that was killed before it could empty the files.
+        var view = ViewOf(step.Member);
+        if (view.Self.IsReplica || view.Records.Length == 1)
+        {
+            await ResetAsync(step.Member, cancellationToken);
+            await RejoinAsync(step.Member, ViewOf(step.Master), cancellationToken);
+        }
+
+        await nodes.ExecuteAsync(
+            step.Member, [RespCommand.Create("CLUSTER", "REPLICATE", IdOf(step.Master).Value)], cancellationToken);
+    }
+
+    /// <summary>
+    /// Meets the owners of all slots, so that the member can redirect clients again at once. It learns of the replicas
+    /// by gossip, because some of them may be waiting to be alone after their own reset.
+    /// </summary>
+    private async Task RejoinAsync(Member member, NodeView.Live master, CancellationToken cancellationToken)
+    {
+        var owners = observed.Live.Where(view => view.Self.HasSlots && master.Knows(view.Self.Id));
+        await new MemberIntroducer(nodes).MeetAsync(
+            observed, member, owners.Select(owner => owner.Member), cancellationToken);
+        var wait = new Wait(
+            $"{member.Name} to meet {master.Member.Name}", options.SwitchoverTimeout, options.Poll, nodes.Time);
+        await wait.UntilAsync(KnowsMasterAsync, cancellationToken);
+
+        async Task<bool> KnowsMasterAsync() =>
+            await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live view && view.Knows(master.Self.Id);
+    }
+
+    private async Task ResetLeavingAsync(Member member, CancellationToken cancellationToken)
+    {
+        await WaitForClientsToLeaveAsync(member, cancellationToken);
+        await ResetAsync(member, cancellationToken);
+    }
+
     private async Task RetireAsync(Member member, CancellationToken cancellationToken)
     {
         var callAgent = options.CallAgent ?? throw new InvalidOperationException("bug in RedisInfra: no agent retires");
@@ -70,7 +111,6 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     /// </summary>
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
-        await WaitForClientsToLeaveAsync(member, cancellationToken);
         await options.CallAgent.AnnounceFlushAsync([member.Name], cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Create("CLUSTER", "RESET", "HARD")], cancellationToken);
         var wait = new Wait(
@@ -112,6 +152,8 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
         }
     }
 
-    private NodeId IdOf(Member member) => observed.ViewOf(member)?.Self.Id
-        ?? throw new InvalidOperationException("bug in RedisInfra: no view");
+    private NodeId IdOf(Member member) => ViewOf(member).Self.Id;
+
+    private NodeView.Live ViewOf(Member member) =>
+        observed.ViewOf(member) ?? throw new InvalidOperationException("bug in RedisInfra: no view");
 }

@@ -37,7 +37,7 @@ public static class DrainFormatter
             + string.Join(" or ", switchover.Candidates.Select(member => member.Name)),
         RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
         RemovalStep.MoveSlots move => $"slots move off {Amounts.List(move.Owners.Select(owner => owner.Name))}",
-        RemovalStep.Follow follow => $"{follow.Member.Name} follows {follow.Master.Name}",
+        RemovalStep.Follow follow => $"{follow.Member.Name} is emptied and follows {follow.Master.Name}",
         RemovalStep.Forget forget => $"{forget.At.Name} forgets {Amounts.Count(forget.Ids.Length, "member")}",
         RemovalStep.Reset reset => $"{reset.Member.Name} is reset and emptied",
         RemovalStep.Retire retire => $"{retire.Member.Name} only redirects clients",

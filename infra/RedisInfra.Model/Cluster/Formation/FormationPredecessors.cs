@@ -8,15 +8,15 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Cluster.Formation;
 
 /// <summary>
-/// Finds the old node ids of declared members. A member that lost its disk has a new id, and the other members don't
-/// forget its old id by themselves. The old id can't return, because a member now answers at its name or address.
+/// Finds the old node ids of declared members. A member that lost its disk or was reset has a new id, and the other
+/// members don't forget its old id by themselves. The old id can't return, because a member now answers at its name or
+/// address.
 /// </summary>
 internal static class FormationPredecessors
 {
     /// <summary>Whether an undeclared node is a former id of a declared member.</summary>
-    public static bool Is(FormationInput input, NodeRecord record)
+    public static bool Is(ObservedCluster observed, NodeRecord record)
     {
-        var observed = input.Observed;
         if (observed.ById(record.Id) is not null)
             return false;
 
@@ -25,8 +25,7 @@ internal static class FormationPredecessors
             return record.Flags.HasFlag(NodeFlags.NoAddress) || observed.Live.Any(view => IsAt(view, record));
 
         // A member with an address outside of its Kubernetes cluster reports another name than its declared host.
-        return input.Desired.Members.Any(member => member.Host == record.Hostname)
-            || observed.Live.Any(view => view.Self.IsNamedLike(record));
+        return observed.Live.Any(view => view.Member.Host == record.Hostname || view.Self.IsNamedLike(record));
     }
 
     private static bool IsAt(NodeView.Live view, NodeRecord record)
@@ -42,7 +41,7 @@ internal static class FormationPredecessors
     public static FormationResult? Inherit(FormationInput input)
     {
         var takeovers = input.Observed.OwnersOfUnclaimedSlots()
-            .Where(record => Is(input, record)).DistinctBy(record => record.Id)
+            .Where(record => Is(input.Observed, record)).DistinctBy(record => record.Id)
             .Select(record => new FormationStep.TakeOver(Heirs(input, record), record.Slots)).ToList();
         if (takeovers.Count == 0)
             return null;
@@ -89,7 +88,7 @@ internal static class FormationPredecessors
 
         foreach (var view in input.Observed.Live)
         {
-            var gone = view.Peers.Where(record => IsGone(record) && Is(input, record)).ToList();
+            var gone = view.Peers.Where(record => IsGone(record) && Is(input.Observed, record)).ToList();
             if (gone.Count > 0)
                 yield return new FormationStep.Forget(view.Member, [.. gone.Select(record => record.Id)]);
         }

@@ -89,7 +89,7 @@ internal static class FormationRefusals
     private static bool IsForeign(FormationInput input, NodeRecord record) =>
         input.Observed.ById(record.Id) is null
         && !FormationRules.IsLingering(input, record)
-        && !FormationPredecessors.Is(input, record);
+        && !FormationPredecessors.Is(input.Observed, record);
 
     /// <summary>Reports owners of the same slots that are parts of two clusters.</summary>
     private static IEnumerable<Diagnostic> TwoClusters(FormationInput input)

@@ -68,7 +68,7 @@ internal static class FormationRules
 
     private static bool IsAboutToFail(FormationInput input, NodeRecord record)
     {
-        if (FormationPredecessors.Is(input, record))
+        if (FormationPredecessors.Is(input.Observed, record))
             return !FormationPredecessors.IsGone(record);
 
         var isUndeclared = input.Observed.ById(record.Id) is null;

@@ -31,6 +31,7 @@ public static class RemovalForecast
             [
                 .. input.Leaving.Where(view => !known.Contains(view.Member.Name) && view.SlotTasks.IsEmpty
                     && view.Self is { Slots.IsEmpty: true, OpenSlots.IsEmpty: true }).Select(view => view.Self.Id),
+                .. input.FormerIds.Order(),
             ],
         };
     }

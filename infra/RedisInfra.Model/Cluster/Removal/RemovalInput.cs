@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
@@ -18,7 +19,12 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     /// <summary>Leaving members that don't answer.</summary>
     public required ImmutableArray<NodeView.Unreachable> Unreachable { get; init; }
 
-    /// <summary>Nodes that a staying member knows but that aren't among those that answered.</summary>
+    /// <summary>
+    /// The ids that members had before they were reset or lost their disks, and that have neither slots nor replicas.
+    /// </summary>
+    public required ImmutableHashSet<NodeId> FormerIds { get; init; }
+
+    /// <summary>Other nodes that a staying member knows but that aren't among those that answered.</summary>
     public required ImmutableArray<(NodeView.Live SeenBy, NodeRecord Record)> UnknownPeers { get; init; }
 
     public string Where => $"Redis Cluster \"{Request.Staying.Name}\"";
@@ -35,11 +41,14 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
         var names = request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var staying = observed.Live.Where(view => !names.Contains(view.Member.Name)).ToImmutableArray();
         var known = observed.Live.Select(view => view.Self.Id).ToHashSet();
+        var formerIds = FindFormerIds(observed, known);
+        known.UnionWith(formerIds);
         return new RemovalInput(observed, request)
         {
             Staying = staying,
             Leaving = [.. observed.Live.Where(view => names.Contains(view.Member.Name))],
             Unreachable = [.. observed.Unreachable.Where(view => names.Contains(view.Member.Name))],
+            FormerIds = formerIds,
             UnknownPeers =
             [
                 .. staying.SelectMany(view => view.Peers.Where(record => !known.Contains(record.Id))
@@ -47,6 +56,15 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
             ],
         };
     }
+
+    private static ImmutableHashSet<NodeId> FindFormerIds(ObservedCluster observed, HashSet<NodeId> currentIds) =>
+    [
+        .. from record in observed.Live.SelectMany(view => view.Peers)
+           where !currentIds.Contains(record.Id) && FormationPredecessors.Is(observed, record)
+           group record by record.Id into records
+           where records.All(record => record.Slots.IsEmpty) && !observed.ReplicasOf(records.Key).Any()
+           select records.Key,
+    ];
 
     /// <summary>Whether a staying member knows the node.</summary>
     public bool IsKnown(NodeView.Live view) => Staying.Any(other => other.Knows(view.Self.Id));
@@ -81,18 +99,27 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     public NodeView.Live? OwnerOf(int shard) =>
         Observed.Live.FirstOrDefault(view => !view.Self.Slots.IsEmpty && ShardOf(view) == shard);
 
-    /// <summary>Members that change their shard and are part of the cluster, by name.</summary>
+    /// <summary>Members that change their shard, by name.</summary>
     public IEnumerable<NodeView.Live> MembersChangingShard =>
-        Staying.Where(view => Request.OldShardsByMember.ContainsKey(view.Member.Name) && view.Records.Length > 1)
+        Staying.Where(view => Request.OldShardsByMember.ContainsKey(view.Member.Name))
             .OrderBy(view => view.Member.Name, StringComparer.Ordinal);
+
+    /// <summary>
+    /// Whether a staying member is empty and alone, although its shard has an owner. A run that is killed during a
+    /// <see cref="RemovalStep.Follow"/> leaves it like that.
+    /// </summary>
+    public bool MustRejoin(NodeView.Live view) => view is { Records.Length: 1, Self.Slots.IsEmpty: true }
+        && !Observed.HasOwnData(view) && OwnerOf(view.Member.Shard) is not null;
 
     /// <summary>Whether a member that changes its shard still owns the slots of the old one.</summary>
     public bool OwnsOldShard(NodeView.Live view) =>
         !view.Self.Slots.IsEmpty && ShardOf(view) != view.Member.Shard;
 
-    /// <summary>Whether a member must follow the owner of another shard and doesn't yet.</summary>
+    /// <summary>Whether a member must follow the owner of its declared shard and doesn't yet.</summary>
     public bool IsToFollow(NodeView.Live view)
     {
+        if (view.Records.Length == 1)
+            return MustRejoin(view);
         if (!Request.OldShardsByMember.ContainsKey(view.Member.Name) || !view.Self.Slots.IsEmpty)
             return false;
 

@@ -180,7 +180,7 @@ internal static class RemovalRules
 
     private static string? Disagreement(RemovalInput input)
     {
-        var staying = new ObservedCluster([.. input.Staying]);
+        var staying = new ObservedCluster([.. input.Staying.Where(view => !input.MustRejoin(view))]);
         var problem = ClusterHealth.Check(staying, allowsEmptyShards: true)
             .FirstOrDefault(finding => finding.Severity == Severity.Error && s_unsettled.Contains(finding.Code));
         if (problem is not null)

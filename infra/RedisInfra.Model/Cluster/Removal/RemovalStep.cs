@@ -28,7 +28,10 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
             ? "slots are open or being moved"
             : $"{Amounts.List(Owners.Select(owner => owner.Name))} leaves with its shard");
 
-    /// <summary><c>CLUSTER REPLICATE</c>.</summary>
+    /// <summary>
+    /// <c>CLUSTER REPLICATE</c>. A replica is first reset and meets the cluster again, so that it can't be promoted
+    /// before it has its new master's keys. It gets a new id.
+    /// </summary>
     /// <param name="Member">The staying replica.</param>
     /// <param name="Master">The replica's new master.</param>
     /// <param name="From">
@@ -64,7 +67,7 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
 /// <summary>The phases of leaving, in order. The nodes are observed again after each phase.</summary>
 public enum RemovalPhase
 {
-    /// <summary>All others forget members that are gone and own nothing.</summary>
+    /// <summary>All others forget members that are gone and own nothing, and the former ids of members.</summary>
     ForgetGone,
 
     /// <summary>

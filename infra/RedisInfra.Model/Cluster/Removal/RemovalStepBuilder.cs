@@ -10,8 +10,9 @@ internal static class RemovalStepBuilder
 {
     public static ImmutableArray<RemovalStep> Build(RemovalInput input, IReadOnlySet<string> resetInThisRun) =>
     [
-        .. ForgetGone(input), .. ShardChangeSteps(input), .. Switchovers(input), .. MoveSlots(input),
-        .. ReassignReplicaSteps(input), .. Forgets(input), .. Resets(input, resetInThisRun),
+        .. ForgetGone(input), .. ForgetFormerIds(input), .. Rejoins(input), .. ShardChangeSteps(input),
+        .. Switchovers(input), .. MoveSlots(input), .. ReassignReplicaSteps(input), .. Forgets(input),
+        .. Resets(input, resetInThisRun),
     ];
 
     /// <summary>Returns why the first step can't be taken yet; null if it can.</summary>
@@ -45,6 +46,22 @@ internal static class RemovalStepBuilder
                 group.Key, ids, RemovalPhase.ForgetGone, "it is gone and owns nothing");
         }
     }
+
+    private static IEnumerable<RemovalStep> ForgetFormerIds(RemovalInput input) =>
+        from view in input.Staying.Concat(input.Leaving.Where(input.IsKnown))
+        let ids = input.FormerIds.Where(view.Knows).Order().ToImmutableArray()
+        where !ids.IsEmpty
+        select new RemovalStep.Forget(view.Member, ids, RemovalPhase.ForgetGone, "its member has a new id now");
+
+    /// <summary>The steps for members that are alone, and stay in their shards.</summary>
+    private static IEnumerable<RemovalStep> Rejoins(RemovalInput input) =>
+        from view in input.Staying.Except(input.MembersChangingShard)
+        where input.MustRejoin(view)
+        select new RemovalStep.Follow(view.Member, input.OwnerOf(view.Member.Shard)!.Member, view.Member)
+        {
+            Phase = RemovalPhase.ChangeShard,
+            Reason = $"{view.Member.Name} isn't part of the cluster",
+        };
 
     private static IEnumerable<RemovalStep> Switchovers(RemovalInput input) =>
         input.Leaving.Where(input.NeedsSwitchover).OrderBy(view => view.Member.Name, StringComparer.Ordinal)

@@ -1,3 +1,4 @@
+using Redis.Tests.Cluster.Migration;
 using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Cluster.Migration;
@@ -92,6 +93,43 @@ public sealed class ChangeOfShardTests : IAsyncLifetime
         await new ClusterDrainer(_connections, Request()).RunAsync(_deadline.Token);
 
         await AssertDoneAsync();
+    }
+
+    [Theory]
+    [InlineData("FLUSHALL")]
+    [InlineData("MEET")]
+    [InlineData("REPLICATE")]
+    public async Task RunAsync_KilledWhileAMemberStartsOver_TheNextRunFinishes(string command)
+    {
+        await KillRunBeforeAsync(command);
+
+        var outcome = await new ClusterDrainer(_connections, Request()).RunAsync(_deadline.Token);
+
+        Assert.Empty(outcome.Moves);
+        await AssertDoneAsync();
+    }
+
+    [Theory]
+    [InlineData("MEET")]
+    [InlineData("REPLICATE")]
+    public async Task RunAsync_KilledWhileAMemberStartsOverAndRolledBack_TheMemberReturns(string command)
+    {
+        await KillRunBeforeAsync(command);
+
+        var outcome = await new ClusterFormer(_connections, Cluster(_before)).FormAsync(_deadline.Token);
+
+        Assert.Empty(ClusterHealth.Check(outcome.Observed));
+        Assert.Equal(3 * Keys, outcome.Observed.Live.Sum(view => view.KeyCount));
+    }
+
+    private async Task KillRunBeforeAsync(string command)
+    {
+        await using var own = _servers.Connect();
+        var nodes = new WatchedNodes(own)
+        {
+            Before = batch => batch[0].Words.Contains(command) ? throw new KilledException() : Task.CompletedTask,
+        };
+        await Assert.ThrowsAsync<KilledException>(() => new ClusterDrainer(nodes, Request()).RunAsync(_deadline.Token));
     }
 
     private static DesiredCluster Cluster(IEnumerable<Member> members) =>

@@ -68,6 +68,40 @@ public sealed class ChangeOfShardTests
         Assert.IsType<RemovalResult.Gone>(Plan(cluster, changing));
     }
 
+    /// <summary>A run was killed after the reset. A replica of a leaving master is reset too, in its shard.</summary>
+    [Theory]
+    [InlineData("a-2", "c-0")]
+    [InlineData("b-2", "b-0")]
+    public void Plan_AStayingMemberIsAlone_FollowsTheMasterOfItsDeclaredShard(string name, string master)
+    {
+        var cluster = StandingCluster.Even(3, 2);
+        var alone = cluster[name];
+        (alone.Master, alone.IsForgotten, alone.IsStateOk) = (null, true, false);
+        alone.Unknown.UnionWith(cluster.Nodes.Select(node => node.Member.Name));
+
+        var follows = Steps(cluster, new() { ["a-2"] = 2 }).Next.Cast<RemovalStep.Follow>();
+
+        Assert.Equal(master, follows.Single(step => step.Member.Name == name).Master.Name);
+    }
+
+    [Fact]
+    public void Plan_OthersKnowTheIdFromBeforeTheReset_TheyForgetIt()
+    {
+        var cluster = StandingCluster.Even(3, 2);
+        cluster["a-2"].Master = cluster["c-0"].Id;
+        var port = cluster["a-2"].Member.Port;
+        var former = new NodeRecord(
+            NodeId.Parse(new string('f', 40)), "10.0.0.1", port, port + 10000, null, NodeFlags.Replica,
+            cluster["a-0"].Id, 0, true, SlotSet.Empty, []);
+        cluster["b-0"].Foreign.Add(former);
+        cluster["c-2"].Foreign.Add(former);
+
+        var forgets = Steps(cluster, new() { ["a-2"] = 2 }, "c-2").Next.Cast<RemovalStep.Forget>();
+
+        Assert.Equal(
+            [("b-0", former.Id), ("c-2", former.Id)], forgets.Select(step => (step.At.Name, step.Ids.Single())));
+    }
+
     [Fact]
     public void Plan_AMasterThatChangesHasAnOpenSlot_Refused()
     {
