@@ -301,7 +301,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         }
 
         var hasJustLostLink = await _copy.StepAsync(info, _joiner.AwaitsRole);
-        await _elections.StepAsync(info);
+        await _elections.StepAsync(info, _copy.AwaitsFirstSync);
         return hasJustLostLink || isSwitchingOver;
     }
 

@@ -35,6 +35,12 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
     /// <summary>Why the member isn't a current copy; null if it is one.</summary>
     public string? Problem => _state.Problem;
 
+    /// <summary>
+    /// Whether the member is or was the replica of a stray, and hasn't copied its shard's master since. It has none of
+    /// the shard's keys, but Redis counts its link to the stray, and would elect it.
+    /// </summary>
+    public bool AwaitsFirstSync => _state.AwaitsFirstSync;
+
     /// <summary>Begins anew while no server runs.</summary>
     /// <param name="known">The nodes.conf with which the next server starts.</param>
     public void Reset(NodeTable known) => _state = new()
@@ -103,7 +109,9 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
         if (replication.Text("master_link_status") != "down")
         {
             var isStale = ReplicaLink.IsStale(replication, files.Access.PingSeconds);
-            _state = _state with { LinkLostAt = null, HasSeenLink = true };
+            // Until a review has found the role right, this may still be the link to the stray.
+            var awaitsFirstSync = _state is { AwaitsFirstSync: true, StraySince: not null };
+            _state = _state with { LinkLostAt = null, HasSeenLink = true, AwaitsFirstSync = awaitsFirstSync };
             return isStale ? "it doesn't hear its master" : null;
         }
 
@@ -149,14 +157,19 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
         var host = names.HostOf(master);
         var problem = $"it doesn't copy {host}, which has the slots of its shard";
         var since = _state.StraySince ?? _pod.Time.GetTimestamp();
-        _state = _state with { StraySince = since, Problem = _state.Problem ?? problem };
+        _state = _state with
+        {
+            StraySince = since,
+            Problem = _state.Problem ?? problem,
+            AwaitsFirstSync = known.Self!.IsReplica,
+        };
         var patience = ShardRole.Patience(wereInOneShard: _state.ShardAtStart.Contains(master.Id));
         if (_pod.IsLeaving || _pod.Time.GetElapsedTime(since) < patience)
             return problem;
 
         var answer = await peers.QueryAsync(host, s_answerTimeout);
         var contents = (await server.InfoAsync("persistence", "memory", "keyspace")).Contents;
-        if (ShardRole.Obstacle(known.Self!, contents, master, answer) is { } obstacle)
+        if (ShardRole.Obstacle(known.Self, contents, master, answer) is { } obstacle)
             return $"{problem}: {obstacle}";
 
         // The role may have changed while the master answered.
@@ -204,5 +217,8 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
 
         /// <summary>The timestamp since which the member has a <see cref="ShardRole.MissedMaster"/>.</summary>
         public long? StraySince { get; init; }
+
+        /// <inheritdoc cref="CopyGuard.AwaitsFirstSync"/>
+        public bool AwaitsFirstSync { get; init; }
     }
 }

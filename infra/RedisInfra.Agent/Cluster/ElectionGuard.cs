@@ -25,7 +25,8 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
     public void Reset() => _delay = null;
 
     /// <param name="replication">The server's answer to INFO replication.</param>
-    public async Task StepAsync(InfoText replication)
+    /// <param name="awaitsFirstSync">See <see cref="CopyGuard.AwaitsFirstSync"/>.</param>
+    public async Task StepAsync(InfoText replication, bool awaitsFirstSync)
     {
         // The switchover uses the same settings for a pod that stops.
         if (_pod.IsLeaving)
@@ -37,7 +38,11 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         _delay ??= await ReadDelayAsync();
         var isMaster = replication.Text("role") == "master";
         var isCurrent = isMaster || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
-        if (isCurrent && !_delay.IsOn)
+        if (awaitsFirstSync && !IsNeverElected)
+        {
+            await ApplyAsync(ElectionDelay.Resume(NowMs), "this replica has copied a member without slots");
+        }
+        else if (isCurrent && !_delay.IsOn)
         {
             _delay = ElectionDelay.None;
         }

@@ -2,6 +2,7 @@ using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Removal;
 using RedisInfra.Components;
 using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Model.Cluster.Removal;
 
 namespace Redis.Tests.Cluster;
@@ -42,6 +43,27 @@ public sealed class FirstSyncTests
         await pods.StartAsync(pods.Of(0, 0));
 
         await AssertHasKeysAsync(pods);
+    }
+
+    /// <summary>Valkey changes the replica's master by itself when the stray becomes a replica.</summary>
+    [Fact]
+    public async Task ReplicaOfAStray_TheShardFailsBeforeTheSync_IsNotElected()
+    {
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always));
+        await pods.FillAsync();
+        var (master, stray, replica) = (pods.Of(0, 0), pods.Of(1, 1), pods.Of(2, 1));
+        await pods.CliAsync(stray, "CLUSTER", "RESET", "SOFT");
+        await pods.CliAsync(stray, "CLUSTER", "MEET", master.Address, "6379");
+        await ReplicateAsync(pods, replica, stray);
+        await pods.UntilAsync(async () => await pods.CliAsync(replica, "DBSIZE") == "0");
+        ListInFirstShard(pods, stray, replica);
+        await pods.UntilAsync(async () =>
+            (await replica.GetAsync(PodLayout.ReadyPath, pods.Deadline)).Output.Contains("doesn't copy"));
+
+        await DelaySyncsAsync(pods, master);
+        await ReplicateAsync(pods, replica, master);
+
+        await AssertShardSurvivesAsync(pods, replica);
     }
 
     /// <summary>The second shard's replica changes to the first shard, and doesn't get its keys.</summary>
@@ -86,6 +108,12 @@ public sealed class FirstSyncTests
 
     private static async Task DelaySyncsAsync(ClusterPods pods, LocalPod master) =>
         Assert.Equal("OK", await pods.CliAsync(master, "CONFIG", "SET", "repl-diskless-sync-delay", "1000"));
+
+    private static async Task ReplicateAsync(ClusterPods pods, LocalPod replica, LocalPod master)
+    {
+        var id = await pods.CliAsync(master, "CLUSTER", "MYID");
+        await pods.UntilAsync(async () => await pods.CliAsync(replica, "CLUSTER", "REPLICATE", id) == "OK");
+    }
 
     private static void ListInFirstShard(ClusterPods pods, params LocalPod[] moved)
     {

@@ -22,7 +22,7 @@ internal sealed record ElectionDelay
     /// <summary>Whether the replica has heard most masters again since the delay began.</summary>
     private bool HasHealed { get; init; }
 
-    /// <summary>Continues the delay that an earlier agent has begun.</summary>
+    /// <summary>A delay that an earlier agent has begun, or that has another reason than a cut.</summary>
     public static ElectionDelay Resume(long nowMs) => new() { IsOn = true, RenewedAtMs = nowMs };
 
     /// <param name="known">What the member knows.</param>
