@@ -84,8 +84,8 @@ internal static class MembershipRules
 
     /// <summary>
     /// Explains how to separate two shards that Redis' own replica migration has mixed, so that a member of one shard
-    /// was elected master in the other; null if that isn't the case. Neither step loses data: master and replica agree
-    /// on the switchover while their link is up, and the replica of a running master only has a copy.
+    /// was elected master in the other; null if that isn't the case. Master and replica agree on the switchover while
+    /// their link is up, so it loses no data. CLUSTER REPLICATE isn't advised for the former master (hazard 22).
     /// </summary>
     private static string? AdviseUnmixing(RebalanceInput input, Shard shard)
     {
@@ -103,9 +103,8 @@ internal static class MembershipRules
             if (!isMixed)
                 continue;
             return $"Redis' own replica migration has mixed two shards. Run CLUSTER FAILOVER at {replica.Member.Name}, "
-                + $"so that it replaces {master.Member.Name} of shard {master.Member.Shard}, then CLUSTER REPLICATE "
-                + $"{home!.Self.Id} at {master.Member.Name}, so that it follows {home.Member.Name} of its own shard. "
-                + "Neither step loses a key. Then run the command again.";
+                + $"so that it replaces {master.Member.Name} of shard {master.Member.Shard}. That loses no key. "
+                + "Then run the command again.";
         }
         return null;
     }

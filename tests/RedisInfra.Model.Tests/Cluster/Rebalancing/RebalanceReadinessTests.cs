@@ -264,7 +264,7 @@ public sealed class RebalanceReadinessTests
         var refused = AssertRefused("RI3204", cluster.Plan(cluster.Request()));
 
         Assert.Contains("CLUSTER FAILOVER at a-0", refused);
-        Assert.Contains($"CLUSTER REPLICATE {cluster["b-0"].Id} at b-1", refused);
+        Assert.DoesNotContain("CLUSTER REPLICATE", refused);
     }
 
     [Fact]
