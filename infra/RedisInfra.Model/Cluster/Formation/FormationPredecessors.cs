@@ -24,6 +24,11 @@ internal static class FormationPredecessors
         if (string.IsNullOrEmpty(record.Hostname))
             return record.Flags.HasFlag(NodeFlags.NoAddress) || observed.Live.Any(view => IsAt(view, record));
 
+        // Members on node ports share one name, and Redis drops the port of a node together with its address.
+        var hasNoAddress = record.Flags.HasFlag(NodeFlags.NoAddress);
+        if (hasNoAddress && observed.Live.Any(view => view.Self.Hostname == record.Hostname))
+            return true;
+
         // A member with an address outside of its Kubernetes cluster reports another name than its declared host.
         return observed.Live.Any(view => view.Member.Host == record.Hostname || view.Self.IsNamedLike(record));
     }

@@ -103,6 +103,25 @@ public sealed class ChangeOfShardTests
     }
 
     [Fact]
+    public void Plan_MembersOnNodePortsKnowAFormerIdWithoutItsPort_TheyForgetIt()
+    {
+        const string Node = "node.example.com";
+        var cluster = StandingCluster.Even(3, 2);
+        cluster["a-2"].Master = cluster["c-0"].Id;
+        var former = new NodeRecord(
+            NodeId.Parse(new string('f', 40)), "", 0, 0, Node, NodeFlags.Replica | NodeFlags.NoAddress,
+            cluster["a-0"].Id, 0, false, SlotSet.Empty, []);
+        cluster["b-0"].Foreign.Add(former);
+        var request = Request(cluster, new() { ["a-2"] = 2 });
+        var views = Observe(cluster, request).Live.Select(view =>
+            view with { Records = [.. view.Records.Select(record => record with { Hostname = Node })] });
+
+        var plan = Assert.IsType<RemovalResult.Steps>(RemovalPlan.Plan(new ObservedCluster([.. views]), request));
+
+        Assert.Equal(former.Id, Assert.IsType<RemovalStep.Forget>(plan.Items.Single()).Ids.Single());
+    }
+
+    [Fact]
     public void Plan_AMasterThatChangesHasAnOpenSlot_Refused()
     {
         var cluster = StandingCluster.Even(3, 2);
