@@ -69,6 +69,24 @@ public sealed class NfsClusterJourney(Journey.State state) : Journey(state)
         Assert.Empty(await File.ReadAllTextAsync($"{Project.NfsFolder}/orders-7/nodes.conf"));
     }
 
+    /// <summary>Only the first three pods stay, and none of them is in the third shard.</summary>
+    [Step]
+    public async Task Up_WithoutReplicas_AMemberChangesItsShardAndLosesNoWrite()
+    {
+        await using var outside = await Applications.OutsideAsync(Project, "orders/external");
+        Project.Set("orders.replicasPerShard", "0");
+
+        (await Project.UpAsync()).Succeeded().Says("orders-1 moves from shard 0 to 2");
+
+        await outside.GoOnAsync();
+        await Cluster.IsEvenAsync(shards: 3, members: 3);
+        Project.Set("orders.replicasPerShard", "1");
+        (await Project.UpAsync()).Succeeded();
+        await outside.GoOnAsync();
+        await outside.HaveLostNothingAsync();
+        await Cluster.IsEvenAsync(shards: 3, members: 6);
+    }
+
     [Step]
     public async Task Destroy_StaticVolumes_KeepsTheFilesAndNamesTheirFolders()
     {
