@@ -19,6 +19,8 @@ public sealed class ProviderReleaseTests
     }
 
     [Theory]
+    [InlineData("0.9.0", "1.0.0-alpha.0")]
+    [InlineData("1.0.0-alpha.0", "1.0.0-alpha.1")]
     [InlineData("1.0.0-beta.3", "1.0.0-rc.1")]
     [InlineData("1.0.0-rc", "1.0.0-rc.1")]
     [InlineData("1.0.0-rc.2", "1.0.0-rc.10")]
@@ -31,12 +33,12 @@ public sealed class ProviderReleaseTests
     }
 
     [Fact]
-    public async Task CheckConfig_PrereleaseOfTheOwnVersion_IsRefusedWithBothVersions()
+    public async Task CheckConfig_AnotherPrerelease_IsRefusedWithBothVersions()
     {
-        var reason = Assert.Single(await CheckAsync($"{PackageRelease.Version}-rc.1")).Reason;
+        var reason = Assert.Single(await CheckAsync("1.0.0-beta.7")).Reason;
 
         Assert.StartsWith("RI3104 ", reason);
-        Assert.Contains($"uses RedisInfra {PackageRelease.Version}-rc.1,", reason);
+        Assert.Contains("uses RedisInfra 1.0.0-beta.7,", reason);
         Assert.Contains($"is version {PackageRelease.Version}.", reason);
     }
 
