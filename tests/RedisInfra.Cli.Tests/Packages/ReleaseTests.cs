@@ -56,6 +56,21 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     }
 
     [Fact]
+    public void Tool_EachOfItsPrograms_StartsOnANewerDotNet()
+    {
+        using var package = ZipFile.OpenRead(
+            Assert.Single(Directory.EnumerateFiles(release.Packages, "RedisInfra.Cli.any.*.nupkg")));
+        var settings = package.Entries.Where(entry => entry.Name.EndsWith(".runtimeconfig.json")).ToList();
+
+        Assert.NotEmpty(settings);
+        Assert.All(settings, entry =>
+        {
+            using var json = entry.Open();
+            Assert.Equal("Major", (string?)JsonNode.Parse(json)!["runtimeOptions"]!["rollForward"]);
+        });
+    }
+
+    [Fact]
     public void Tool_Always_HasNoPackageForWindows() =>
         Assert.Empty(Directory.EnumerateFiles(release.Packages, "RedisInfra.Cli.win*"));
 
