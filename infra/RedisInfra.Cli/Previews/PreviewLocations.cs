@@ -8,6 +8,7 @@ namespace RedisInfra.Cli.Previews;
 internal static class PreviewLocations
 {
     private const string Preflight = $"{PlannedStep.OwnTypePrefix}Preflight";
+    private const string HiddenContext = "(hidden in a secret kubeconfig)";
 
     /// <summary>What Pulumi prints in place of a secret, and of a value that only the update computes.</summary>
     private const string Secret = "[secret]", Computed = PlannedStep.Computed;
@@ -21,6 +22,9 @@ internal static class PreviewLocations
     {
         if (PodLocation.Read(kubernetes as JsonObject) is not var (@namespace, context, kubeconfig))
             return new(Target.Unknown, Target.Unknown, Kubeconfig: null);
+
+        if (kubeconfig == Secret && secretKubeconfig is null)
+            context ??= HiddenContext;
 
         return new(
             @namespace == Computed ? Target.Unknown : @namespace,

@@ -18,7 +18,9 @@ public class PreviewLocationsTests
     [InlineData("""{ "namespace": "shop", "context": "prod" }""", null, "prod, namespace shop")]
     [InlineData($$"""{ "namespace": {{Computed}}, "context": "prod" }""", null, "prod, namespace (unknown)")]
     [InlineData(Computed, null, "(unknown), namespace (unknown)")]
-    [InlineData(WithSecret, null, "(unknown), namespace shop")]
+    [InlineData(WithSecret, null, "(hidden in a secret kubeconfig), namespace shop")]
+    [InlineData("""{ "namespace": "shop", "context": "prod", "kubeconfig": "[secret]" }""", null,
+        "prod, namespace shop")]
     [InlineData(WithSecret, Kubeconfig, "east, namespace shop")]
     public async Task In_ACreatedAndADeletedDeployment_NamesOnlyWhatIsKnown(
         string kubernetes, string? secretKubeconfig, string expected)
