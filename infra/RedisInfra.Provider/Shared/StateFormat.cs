@@ -37,7 +37,7 @@ internal static class StateFormat
         var refusal = StateErrors.Unreadable.At(
             name, $"RedisInfra {own} can't read this resource in the state of the stack. {problem}");
         var writer = inputs.Text(VersionInput) ?? own;
-        return writer == own ? refusal : refusal with
+        return !ProviderRelease.IsNewer(writer, own) ? refusal : refusal with
         {
             Remedy = $"Use RedisInfra {writer} or newer. To go back to {own}, first use {writer} to remove the "
                 + $"settings that {own} doesn't have.",

@@ -66,6 +66,17 @@ public sealed class StateFormatTests
         }
     }
 
+    [Fact]
+    public void Check_UnreadableResourceOfAnOlderVersion_DoesNotAdviseGoingBack()
+    {
+        var inputs = PropertyBag.Empty.Add(StateFormat.VersionInput, new("0.0.1"));
+
+        var refusal = StateFormat.Check("cache", "redisinfra:index:Removed", inputs);
+
+        Assert.NotNull(refusal);
+        Assert.DoesNotContain("To go back to", $"{refusal}");
+    }
+
     [Theory, Topologies]
     public async Task Up_NewerVersionHasWrittenNothingUnknown_UpdatesNothing(string topology)
     {
