@@ -21,8 +21,42 @@ jobs:
     permissions:
       contents: read
 
+  # Nothing is pushed before the release is approved, but the archive already has the digest that the packages name.
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    outputs:
+      name: ${{ steps.build.outputs.name }}
+      digest: ${{ steps.build.outputs.digest }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: docker/setup-qemu-action@99012661954931238ded8c8b007157a8430204e1 # v4.4.0
+        with:
+          platforms: arm64
+          cache-image: false
+      - name: Build the image of twemproxy
+        id: build
+        run: |
+          docker buildx create --use
+          docker buildx build --platform linux/amd64,linux/arm64 --provenance=false \
+            --label "org.opencontainers.image.source=$REPOSITORY_URL" \
+            --output type=oci,dest=twemproxy.tar infra/images/twemproxy
+          digest=$(tar -xOf twemproxy.tar index.json | jq --exit-status --raw-output '.manifests[0].digest')
+          echo "name=ghcr.io/${GITHUB_REPOSITORY,,}/twemproxy" >> "$GITHUB_OUTPUT"
+          echo "digest=$digest" >> "$GITHUB_OUTPUT"
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: image
+          path: twemproxy.tar
+          overwrite: true
+
   # This job runs the code of dependencies, so it has no secret and may write nothing.
   build:
+    needs: image
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -57,7 +91,11 @@ jobs:
         run: |
           .ci/release release -p:Version="${TAG#v}" \
             -p:RepositoryUrl="$REPOSITORY_URL" -p:SiteUrl="$SITE_URL" \
-            -p:PluginServer="github://api.github.com/$GITHUB_REPOSITORY"
+            -p:PluginServer="github://api.github.com/$GITHUB_REPOSITORY" \
+            -p:TwemproxyImage="$IMAGE:${TAG#v}@$DIGEST"
+        env:
+          IMAGE: ${{ needs.image.outputs.name }}
+          DIGEST: ${{ needs.image.outputs.digest }}
       - name: Write the SBOM
         working-directory: .ci/dependencies
         run: |
@@ -65,12 +103,6 @@ jobs:
           dotnet tool restore
           dotnet CycloneDX Dependencies.csproj --disable-package-restore --set-name RedisInfra \
             --set-version "${TAG#v}" --output-format json --output ../../release --filename sbom.cdx.json
-      - name: Build the image of twemproxy
-        run: |
-          docker build --tag localhost/twemproxy:smoke \
-            --label "org.opencontainers.image.source=$REPOSITORY_URL" infra/images/twemproxy
-          docker run --rm localhost/twemproxy:smoke sh -c 'nutcracker --version && haproxy -v'
-          docker save --output release/twemproxy.tar localhost/twemproxy:smoke
       - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: release
@@ -101,7 +133,7 @@ jobs:
 
   # Uses the files that will be published, with the official Pulumi and the real images.
   smoke:
-    needs: build
+    needs: [image, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -130,7 +162,18 @@ jobs:
         with:
           cluster_name: kind
           config: tests/smoke/kind.yaml
-      - run: kind load image-archive release/twemproxy.tar
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
+        with:
+          name: image
+      # "kind load" can't give an image a name with a digest, and that is the name for which the kubelet asks.
+      - name: Load the image of twemproxy
+        run: |
+          for node in $(kind get nodes); do
+            docker exec --interactive "$node" ctr --namespace k8s.io images import \
+              --all-platforms --digests --base-name "$IMAGE" - < twemproxy.tar
+          done
+        env:
+          IMAGE: ${{ needs.image.outputs.name }}
       # Outside of the checkout, because a tool inside a clone would use the clone's provider.
       - name: Install the tool and the provider
         run: |
@@ -163,6 +206,8 @@ jobs:
           done
         env:
           GH_TOKEN: ${{ github.token }}
+      - name: Let twemproxy use its default image
+        run: yq --inplace 'del(.config["redis-infra:images"])' tests/smoke/Pulumi.smoke.yaml
       - name: Deploy and change each topology
         if: ${{ !matrix.upgrade || env.PREVIOUS }}
         run: tests/smoke/topologies.sh
@@ -173,7 +218,7 @@ jobs:
   # what is missing, and keeps what is already published.
   publish:
     if: github.event_name == 'push'
-    needs: [test, site, smoke]
+    needs: [test, image, site, smoke]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -188,9 +233,7 @@ jobs:
       - name: Check the settings
         run: |
           : "${NUGET_USER:?The variable NUGET_USER is missing. Add it, and run this job again.}"
-          : "${REGISTRY:?The variable IMAGE_REGISTRY is missing. Add it, and run this job again.}"
         env:
-          REGISTRY: ${{ vars.IMAGE_REGISTRY }}
           NUGET_USER: ${{ vars.NUGET_USER }}
       - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
@@ -207,9 +250,31 @@ jobs:
             packages/*
             programs/*
             *.json
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
+        with:
+          name: image
+      # The image comes first, because the packages and the programs name it.
+      - name: Publish the image of twemproxy
+        run: |
+          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+          skopeo copy --all --preserve-digests oci-archive:twemproxy.tar "docker://$IMAGE:${TAG#v}"
+          if [ "$IS_PRIVATE" = false ] && ! skopeo inspect --no-creds --raw "docker://$IMAGE@$DIGEST"; then
+            echo "::error::Users can't pull $IMAGE. Make the package public, and run this job again."
+            exit 1
+          fi
+        env:
+          IMAGE: ${{ needs.image.outputs.name }}
+          DIGEST: ${{ needs.image.outputs.digest }}
+          IS_PRIVATE: ${{ github.event.repository.private }}
+          TOKEN: ${{ github.token }}
+      - name: Attest the image's provenance
+        if: github.event.repository.private == false
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ needs.image.outputs.name }}
+          subject-digest: ${{ needs.image.outputs.digest }}
       # The release is a draft until it has all files. It may already exist, if the tag was made on GitHub's website.
       - name: Publish the GitHub release
-        id: release
         run: |
           gh release view "$TAG" > /dev/null || gh release create "$TAG" --draft --verify-tag --generate-notes
           published=$(gh release view "$TAG" --json isDraft,assets \
@@ -241,19 +306,6 @@ jobs:
           DOTNET_NOLOGO: true
           GH_TOKEN: ${{ github.token }}
           KEY: ${{ steps.nuget.outputs.NUGET_API_KEY }}
-      - name: Publish the image of twemproxy
-        if: ${{ !cancelled() && steps.release.outcome == 'success' }}
-        run: |
-          image="$REGISTRY/${GITHUB_REPOSITORY,,}/twemproxy:${TAG#v}"
-          docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
-          if ! docker manifest inspect "$image" > /dev/null; then
-            docker load --input twemproxy.tar
-            docker tag localhost/twemproxy:smoke "$image"
-            docker push "$image"
-          fi
-        env:
-          REGISTRY: ${{ vars.IMAGE_REGISTRY }}
-          TOKEN: ${{ github.token }}
 
   publish-site:
     needs: publish

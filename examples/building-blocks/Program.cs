@@ -2,7 +2,7 @@ using Pulumi;
 using RedisInfra.Components;
 
 // Redis servers on one NFS export, a folder each, behind two proxies. Unlike a TwemproxyPool, these blocks move no keys
-// when the number of servers changes. Build the image from infra/images/twemproxy in RedisInfra's repository.
+// when the number of servers changes.
 return await Deployment.RunAsync(() =>
 {
     var config = new Config();
@@ -19,6 +19,11 @@ return await Deployment.RunAsync(() =>
         Server = { Storage = data.Storage, Resources = { Cpu = "50m", Memory = "256Mi" } },
     });
 
+    var proxy = new TwemproxyProxyArgs { Replicas = 2, Resources = { Cpu = "50m" } };
+    // A release of RedisInfra has a default image, so only a clone needs this setting.
+    if (config.Get("proxyImage") is { } image)
+        proxy.Image = image;
+
     var proxies = new TwemproxyDeployment("sessions", new TwemproxyDeploymentArgs
     {
         // The ring is made of the servers' names, so their addresses may change.
@@ -31,7 +36,7 @@ return await Deployment.RunAsync(() =>
             HashTag = "{}",
             Timeout = TimeSpan.FromMilliseconds(400),
         },
-        Proxy = { Replicas = 2, Image = config.Require("proxyImage"), Resources = { Cpu = "50m" } },
+        Proxy = proxy,
     });
 
     return new Dictionary<string, object?> { ["endpoint"] = proxies.Endpoint, ["secret"] = proxies.BindingSecretName };

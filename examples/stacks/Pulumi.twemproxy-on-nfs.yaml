@@ -7,12 +7,14 @@
 #   ./redisinfra up --cwd examples/stacks --stack twemproxy-on-nfs --yes
 #   ./redisinfra destroy --cwd examples/stacks --stack twemproxy-on-nfs --yes
 #
+# On kind, you first need an NFS server and an image: docs/reference/example-stacks.md#nfs-and-twemproxy-on-kind.
+#
 # In another Kubernetes cluster (see docs/reference/example-stacks.md):
 # - Replace 10.250.0.2, the lab's NFS server, with your server, and export /export/redis to the nodes. User 999 must be
 #   able to write to it:
 #     mkdir -p /export/redis && chown 999:999 /export/redis
-# - Only the lab has the image in proxy.image. Build infra/images/twemproxy/Dockerfile, push the image to your registry,
-#   and name it there.
+# - Only the lab has the image in proxy.image. With a release of RedisInfra, remove that setting. With a clone, name
+#   an image that you have built: docs/reference/images.md#twemproxy.
 # - up creates the namespace "twemproxy-on-nfs". If you may not create namespaces, name an existing namespace, and
 #   remove createNamespace.
 config:

@@ -1,2 +1,2 @@
 config:
-  cache:proxyImage: registry.example/twemproxy:0.5
+  cache:proxyImage: registry.example/twemproxy:0.5 # Remove this line if you use a release.

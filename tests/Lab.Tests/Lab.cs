@@ -12,7 +12,7 @@ public static class Lab
     /// <summary>The default image of Valkey, under a name that doesn't change with its version.</summary>
     public const string ValkeyImage = "docker.io/lab/valkey:default";
 
-    /// <summary>twemproxy has no default image.</summary>
+    /// <summary>Only a release has a default image of twemproxy.</summary>
     public const string TwemproxyImage = "docker.io/lab/twemproxy:0.5-debian12";
 
     public const string Context = "lab";

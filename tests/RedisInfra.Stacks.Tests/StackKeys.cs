@@ -79,7 +79,7 @@ internal sealed partial class StackKeys
         new("kubernetes:namespace", "The namespace of deployments that don't set their own.", Shape.Scalar.Text)
             { Default = "the namespace of the context" },
         new("redis-infra:images", "The images of deployments that don't set their own.", DescribeImages())
-            { Default = "pinned versions; none for `twemproxy`" },
+            { Default = "pinned versions" },
     ];
 
     public StackKey TopologyKey { get; }

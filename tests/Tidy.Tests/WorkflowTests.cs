@@ -6,7 +6,8 @@ namespace Tidy.Tests;
 /// <summary>The workflows of GitHub, which nothing here can run.</summary>
 public partial class WorkflowTests
 {
-    private static readonly string[] s_contexts = ["github", "inputs", "matrix", "runner", "secrets", "steps", "vars"];
+    private static readonly string[] s_contexts =
+        ["github", "inputs", "matrix", "needs", "runner", "secrets", "steps", "vars"];
 
     private static IEnumerable<SourceFile> Workflows =>
         SourceTree.Files.Where(file => file.Path.StartsWith(".github/", StringComparison.Ordinal));

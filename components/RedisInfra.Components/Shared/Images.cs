@@ -1,6 +1,8 @@
 namespace RedisInfra.Components;
 
-/// <summary>The default images of all components, each pinned to one release.</summary>
+/// <summary>
+/// The default images, each pinned to one release. twemproxy's is <see cref="PackageRelease.TwemproxyImage"/>.
+/// </summary>
 // Renovate and the lab read these names from this file, so each must be one string.
 internal static class Images
 {

@@ -10,7 +10,12 @@ internal static class PackageRelease
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
 
     /// <summary>The address from which Pulumi downloads the provider; null if this build isn't published.</summary>
-    public static string? DownloadUrl { get; } = typeof(PackageRelease).Assembly
+    public static string? DownloadUrl { get; } = ReadMetadata("PluginServer");
+
+    /// <summary>The image of twemproxy that is published with this release; null if this build has none.</summary>
+    public static string? TwemproxyImage { get; } = ReadMetadata("TwemproxyImage");
+
+    private static string? ReadMetadata(string key) => typeof(PackageRelease).Assembly
         .GetCustomAttributes<AssemblyMetadataAttribute>()
-        .SingleOrDefault(metadata => metadata.Key == "PluginServer")?.Value;
+        .SingleOrDefault(metadata => metadata.Key == key)?.Value;
 }

@@ -49,7 +49,7 @@ internal static class ProxyWorkload
         var container = new ContainerArgs
         {
             Name = "nutcracker",
-            Image = scope.Args.Proxy.Image!,
+            Image = scope.Args.Proxy.EffectiveImage!,
             ImagePullPolicy = $"{scope.Args.ImagePullPolicy}",
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Env = { Variable("HOSTALIASES", PodLayout.Masters) },

@@ -31,7 +31,7 @@ public sealed class TwemproxyDeploymentArgs : RedisInfraArgs
     /// <value>Port 22121, fnv1a_64 and ketama unless set.</value>
     public TwemproxyRingArgs Ring { get; set; } = new();
 
-    /// <summary>The settings of the proxies, which need an <see cref="TwemproxyProxyArgs.Image"/>.</summary>
+    /// <summary>The settings of the proxies.</summary>
     /// <value>2 proxies unless set.</value>
     public TwemproxyProxyArgs Proxy { get; set; } = new();
 

@@ -108,11 +108,11 @@ internal static class TwemproxyPoolRules
         ValueRules.Resources(
             "Proxy.Resources", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources,
             violations);
-        if (proxy.Image is null)
+        if (proxy.EffectiveImage is null)
         {
             violations.AddMissing(
-                "Proxy.Image", "twemproxy has no official image.",
-                remedy: "Use the image of a release, or build one: see docs/reference/images.md. Set it here, or in "
+                "Proxy.Image", "This RedisInfra was built from source, and only releases have an image of twemproxy.",
+                remedy: "Build the image: see docs/reference/images.md#twemproxy. Set it here, or in "
                 + "redis-infra:images for all deployments of a stack file.");
         }
 

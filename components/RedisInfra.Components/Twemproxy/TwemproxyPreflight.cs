@@ -12,7 +12,7 @@ internal static class TwemproxyPreflight
         var preflight = new PreflightBuilder(scope, args.Image, args.Monitoring, options);
         preflight.Needs.Pods = $"{Labels.Instance} in ({string.Join(',', scope.Instances)})";
         preflight.AddSelectors(scope.ProxySelector);
-        if (args.Proxy.Image is { } image)
+        if (args.Proxy.EffectiveImage is { } image)
             preflight.AddImage("Proxy.Image", image);
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddPlacement("proxies", scope.Args.Proxy.Replicas, scope.PlacementOf(scope.ProxySelector));

@@ -12,14 +12,13 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
 
     /// <summary>
     /// The image, with nutcracker 0.5 or newer, sh and sleep. TLS and a previous password also need HAProxy
-    /// 2.4 or newer.
+    /// 2.4 or newer. Each release of RedisInfra has a new default, and a build from source has none.
     /// </summary>
-    /// <value>
-    /// repository:tag, never latest. It must be set, because twemproxy has no official image. Each release of
-    /// RedisInfra comes with one.
-    /// </value>
+    /// <value>repository:tag, never latest; the image of the RedisInfra release unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<string>? Image { get; set; }
+
+    internal Input<string>? EffectiveImage => Image ?? Inputs.Optional(PackageRelease.TwemproxyImage);
 
     /// <summary>Memory and CPU of each proxy.</summary>
     /// <value>256Mi and 500m unless set. Each client connection needs some buffers of <see cref="MbufBytes"/>.</value>

@@ -1,4 +1,5 @@
 using System.Numerics;
+using RedisInfra.Components;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
@@ -73,8 +74,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return "While rehearse is set, no client is switched. Check which clients may connect.";
         if (Services.Count == 0)
             yield return "Name the Services of the clients as serviceAliases, or give the clients a new address.";
-        if (Source.Ring is not null)
-            yield return Docs.Link("Set the image of the proxies: docs/reference/topologies.md#twemproxy.");
+        if (Source.Ring is not null && PackageRelease.TwemproxyImage is null)
+            yield return Docs.Link("Set the image of the proxies: docs/reference/images.md#twemproxy.");
         if (Request.User is { } user)
             yield return $"The deployment needs the password of the clients, and its takeover the password of {user}.";
         if (Request.Tls)

@@ -1,6 +1,5 @@
-# The image of the proxies of TwemproxyPool: nutcracker 0.5 and HAProxy from Debian, and a user that isn't root. HAProxy
-# only runs with TLS, or with a previous password.
-#   docker build -t REGISTRY/twemproxy:0.5.0-debian12 infra/images/twemproxy
+# The image of twemproxy: nutcracker 0.5 and HAProxy from Debian, and a user that isn't root. HAProxy only runs with
+# TLS, or with a previous password. Each release publishes it for amd64 and arm64: docs/reference/images.md#twemproxy.
 FROM docker.io/library/debian:bookworm-slim
 
 RUN apt-get update \
@@ -11,5 +10,7 @@ RUN apt-get update \
 
 # The component mounts the configuration, and its agent starts nutcracker.
 USER 999:999
+# This fails the build for a platform on which a program doesn't start.
+RUN nutcracker --version && haproxy -v
 EXPOSE 22121 22222
 CMD ["nutcracker", "--help"]

@@ -5,6 +5,9 @@ namespace RedisInfra.Cli.Tests.Packages;
 /// <summary>The files of a release, made by <c>.ci/release</c>, and programs that use them as their users do.</summary>
 public sealed class ReleaseFiles : IAsyncLifetime
 {
+    public const string TwemproxyImage =
+        "registry.example/twemproxy:1.0.0@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
+
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-release-").FullName;
 
     public string Packages => Path.Combine(_folder, "packages");
@@ -19,7 +22,7 @@ public sealed class ReleaseFiles : IAsyncLifetime
         var (exit, output) = await CommandLine.RunAsync(
             TimeSpan.FromMinutes(25), Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
             "READY_TO_RUN=linux-x64 win-arm64", Path.Combine(Repository.Root, ".ci", "release"), _folder,
-            "-p:RunAnalyzers=false");
+            "-p:RunAnalyzers=false", $"-p:TwemproxyImage={TwemproxyImage}");
         Assert.True(exit == 0, output);
         (exit, output) = await DotNetAsync(
             _folder, "tool", "install", "RedisInfra.Cli", "--tool-path", "tool", "--source", Packages);

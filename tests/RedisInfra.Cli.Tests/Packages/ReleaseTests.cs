@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Reflection.PortableExecutable;
+using System.Text;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using RedisInfra.Cli.Common;
@@ -98,6 +99,8 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         // With another agent than the tool's, changing between the two would restart all pods.
         var bytes = await File.ReadAllBytesAsync(program);
         Assert.All(AgentProgram.Files.Keys, name => Assert.NotEqual(-1, bytes.IndexOf(AgentProgram.Files[name])));
+        // Programs in other languages get their defaults from the provider.
+        Assert.NotEqual(-1, bytes.IndexOf(Encoding.UTF8.GetBytes(ReleaseFiles.TwemproxyImage)));
     }
 
     [Fact]
@@ -137,6 +140,20 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
         var output = await SucceedsAsync(release.RedisInfraAsync(project, "preview"));
 
         Assert.Contains($"{component} create", output);
+    }
+
+    [Theory]
+    [InlineData("building-blocks")]
+    [InlineData("twemproxy")]
+    public async Task Example_WithoutAnImageOfTwemproxy_UsesTheImageOfTheRelease(string example)
+    {
+        var project = release.NewProject($"{example}-default-image", example);
+        await SucceedsAsync(release.RedisInfraAsync(project, "stack", "init", "dev"));
+        await SucceedsAsync(release.RedisInfraAsync(project, "config", "rm", "proxyImage"));
+
+        var output = await SucceedsAsync(release.RedisInfraAsync(project, "preview", "--diff"));
+
+        Assert.Contains(ReleaseFiles.TwemproxyImage, output);
     }
 
     [Fact]
