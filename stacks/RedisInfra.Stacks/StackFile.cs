@@ -90,7 +90,7 @@ internal sealed class StackFile
         if (parts.Length != 3 || !parts.All(part => int.TryParse(part, out _)))
         {
             reader.Findings.AddMalformed(
-                reader.PathOf("version"), text, "an exact version", "Write three numbers, such as \"8.8.3\".");
+                reader.PathOf("version"), text, "an exact version", "Write three numbers, such as \"8.8.6\".");
         }
         else if (int.Parse(parts[0], CultureInfo.InvariantCulture) < 7)
         {

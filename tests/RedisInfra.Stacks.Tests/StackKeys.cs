@@ -31,7 +31,7 @@ internal sealed partial class StackKeys
 
     private static readonly StackKey s_version = new(
         "version",
-        "The exact version of the official image of the `engine`, such as `8.8.3`. Use it instead of `image`. It only "
+        "The exact version of the official image of the `engine`, such as `8.8.6`. Use it instead of `image`. It only "
         + "exists in stack files.",
         Shape.Scalar.Text)
     {

@@ -14,9 +14,9 @@ internal static partial class ImageVersions
     /// </summary>
     private static readonly Dictionary<string, Version[]> s_newestPatches = new(StringComparer.Ordinal)
     {
-        ["redis"] = [new("7.2.16"), new("7.4.11"), new("8.2.10"), new("8.4.6"), new("8.6.7"), TagOf(Images.Redis)],
-        ["valkey"] = [new("7.2.15"), new("8.0.14"), new("8.1.11"), new("9.0.9"), TagOf(Images.Valkey)],
-        ["zookeeper"] = [new("3.8.6"), TagOf(Images.Zookeeper)],
+        ["redis"] = [new("7.2.17"), new("7.4.12"), new("8.2.13"), new("8.4.10"), new("8.6.10"), TagOf(Images.Redis)],
+        ["valkey"] = [new("7.2.17"), new("8.0.14"), new("8.1.13"), new("9.0.9"), TagOf(Images.Valkey)],
+        ["zookeeper"] = [new("3.8.8"), TagOf(Images.Zookeeper)],
     };
 
     /// <summary>Checks an image by its tag. A tag such as 8.8 counts as the newest patch of that version.</summary>

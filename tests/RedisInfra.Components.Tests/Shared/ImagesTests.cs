@@ -48,13 +48,13 @@ public sealed class ImagesTests
     }
 
     [Theory]
-    [InlineData("docker.io/library/redis:7.4.2", "7.4.11")]
-    [InlineData("mirror.example:5000/bitnami/redis:8.6.1-debian-12-r3", "8.6.7")]
-    [InlineData("redis:8.2.9@sha256:0123", "8.2.10")]
-    [InlineData("redis:7.0.15-alpine", "7.2.16")]
-    [InlineData("redis:8.0", "8.2.10")]
+    [InlineData("docker.io/library/redis:7.4.2", "7.4.12")]
+    [InlineData("mirror.example:5000/bitnami/redis:8.6.1-debian-12-r3", "8.6.10")]
+    [InlineData("redis:8.2.9@sha256:0123", "8.2.13")]
+    [InlineData("redis:7.0.15-alpine", "7.2.17")]
+    [InlineData("redis:8.0", "8.2.13")]
     [InlineData("valkey/valkey:9.0.5", "9.0.9")]
-    [InlineData("zookeeper:3.7.2-jre-17", "3.8.6")]
+    [InlineData("zookeeper:3.7.2-jre-17", "3.8.8")]
     public void Check_AnOldPatch_NamesTheNearestFixThatIsNotOlder(string image, string fix) =>
         Assert.Contains($"Use {fix} or newer", Assert.Single(Warnings(image)).ToString());
 
@@ -66,7 +66,7 @@ public sealed class ImagesTests
         Assert.Contains($"newest tested version is {tested}.", Assert.Single(Warnings(image)).ToString());
 
     [Theory]
-    [InlineData("redis:7.4.11")]
+    [InlineData("redis:7.4.12")]
     [InlineData("redis:7.4")]
     [InlineData("redis:8")]
     [InlineData("redis:8.8.99")]

@@ -56,7 +56,7 @@ spec:
   deployment: cache
   foldersSecret: cache-folders
   hasReplicas: true
-  image: docker.io/library/redis:8.8.3
+  image: docker.io/library/redis:8.8.6
   isPool: false
   masters: 3
   maxMemory: 241591910
@@ -341,7 +341,7 @@ spec:
   certificates: []
   claims: [{argument: Server.Storage.StorageClass}]
   clusterDomain: cluster.local
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.6', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 2, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -523,7 +523,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -691,7 +691,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]
@@ -859,7 +859,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}, {name: bus, containerPort: 16379, protocol: TCP}]

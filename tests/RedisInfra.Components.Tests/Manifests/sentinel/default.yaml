@@ -64,7 +64,7 @@ spec:
   deployment: cache
   foldersSecret: cache-folders
   hasReplicas: true
-  image: docker.io/library/redis:8.8.3
+  image: docker.io/library/redis:8.8.6
   isPool: false
   masters: 1
   maxMemory: 241591910
@@ -114,7 +114,7 @@ spec:
       containers:
       - name: haproxy
         command: [sh, /etc/redisinfra/start.sh]
-        image: docker.io/library/haproxy:3.0.32
+        image: docker.io/library/haproxy:3.0.35
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {exec: {command: [sh, /etc/redisinfra/stop.sh, "5"]}}}
         livenessProbe: {failureThreshold: 6, httpGet: {path: /live, port: 8404, scheme: HTTP}, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 5}
@@ -649,8 +649,8 @@ spec:
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}
-  - {name: 'docker.io/library/redis:8.8.3', argument: Image}
-  - {name: 'docker.io/library/haproxy:3.0.32', argument: Proxy.Image}
+  - {name: 'docker.io/library/redis:8.8.6', argument: Image}
+  - {name: 'docker.io/library/haproxy:3.0.35', argument: Proxy.Image}
   immutable: {MasterName: cache, Name: cache, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -851,7 +851,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         lifecycle: {preStop: {httpGet: {path: /stop, port: 6378, scheme: HTTP}}}
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
@@ -984,7 +984,7 @@ spec:
       - name: sentinel
         command: [sh, /etc/redisinfra/start.sh, redis-server]
         env: [{name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         ports: [{name: sentinel, containerPort: 26379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}

@@ -52,7 +52,7 @@ spec:
   deployment: cache
   foldersSecret: cache-folders
   hasReplicas: false
-  image: docker.io/library/redis:8.8.3
+  image: docker.io/library/redis:8.8.6
   isPool: false
   masters: 1
   maxMemory: 241591910
@@ -209,7 +209,7 @@ kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
   claims: [{argument: Server.Storage.StorageClass}]
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.3', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/redis:8.8.6', argument: Image}]
   immutable: {Name: cache, Namespace: default, Storage: claims, Workload: StatefulSet}
   isNamespaceDeclared: false
   nodePorts: []
@@ -354,7 +354,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}

@@ -60,7 +60,7 @@ spec:
   deployment: cache
   foldersSecret: cache-main-folders
   hasReplicas: false
-  image: docker.io/library/redis:8.8.3
+  image: docker.io/library/redis:8.8.6
   isPool: true
   masters: 3
   maxMemory: 188543951
@@ -444,7 +444,7 @@ spec:
   clusterDomain: cluster.local
   images:
   - {name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}
-  - {name: 'docker.io/library/redis:8.8.3', argument: Image}
+  - {name: 'docker.io/library/redis:8.8.6', argument: Image}
   - {name: 'registry.example/twemproxy:0.5.0', argument: Proxy.Image}
   immutable: {Name: cache, Namespace: default, Storage of main: claims}
   isNamespaceDeclared: false
@@ -629,7 +629,7 @@ spec:
       - name: redis
         command: [redis-server, /etc/redisinfra/redis.conf]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}]
-        image: docker.io/library/redis:8.8.3
+        image: docker.io/library/redis:8.8.6
         imagePullPolicy: IfNotPresent
         ports: [{name: redis, containerPort: 6379, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}

@@ -27,7 +27,7 @@ spec:
   deployment: NAME
   foldersSecret: zk-folders
   hasReplicas: true
-  image: docker.io/library/zookeeper:3.9.6
+  image: docker.io/library/zookeeper:3.9.7
   isPool: false
   masters: 1
   maxMemory: 0
@@ -180,7 +180,7 @@ spec:
   certificates: []
   claims: [{argument: Storage.StorageClass}, {argument: LogStorage.StorageClass}]
   clusterDomain: cluster.local
-  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.6', argument: Image}]
+  images: [{name: 'mcr.microsoft.com/dotnet/runtime:11.0.1-resolute-chiseled', argument: Agent.Image}, {name: 'docker.io/library/zookeeper:3.9.7', argument: Image}]
   immutable: {ClusterDomain: cluster.local, LogStorage: claims, Name: zk, Namespace: default, Storage: claims}
   isNamespaceDeclared: false
   members: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: members, tolerations: []}
@@ -303,7 +303,7 @@ spec:
       - name: zookeeper
         command: [sh, /etc/redisinfra/start.sh]
         env: [{name: POD_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}}, {name: HEAP_MB, value: "614"}]
-        image: docker.io/library/zookeeper:3.9.6
+        image: docker.io/library/zookeeper:3.9.7
         imagePullPolicy: IfNotPresent
         ports: [{name: client, containerPort: 2181, protocol: TCP}, {name: peer, containerPort: 2888, protocol: TCP}, {name: election, containerPort: 3888, protocol: TCP}]
         readinessProbe: {failureThreshold: 2, httpGet: {path: '/ready?wait', port: 6378, scheme: HTTP}, periodSeconds: 2, successThreshold: 1, timeoutSeconds: 5}
