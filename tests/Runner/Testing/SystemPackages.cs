@@ -3,22 +3,18 @@ using RedisInfra.Cli.Common.Tools;
 
 namespace RedisInfra.Runner.Testing;
 
-/// <summary>Gets programs from apt or Homebrew, which verify their checksums. Neither way needs root.</summary>
+/// <summary>
+/// Gets programs from apt, which verifies their checksums, without root. Homebrew isn't used, because it can only
+/// install for the whole machine.
+/// </summary>
 internal static class SystemPackages
 {
-    /// <summary>The same tool, which can also come from these Debian packages or the formula of its name.</summary>
-    public static Tool OrFromSystem(this Tool tool, params string[] debs) =>
-        tool with { FromSystem = (folder, deadline) => InstallAsync(tool, debs, folder, deadline) };
+    public static bool HasApt => SearchPath.Has("apt-get");
 
-    private static Task InstallAsync(Tool tool, string[] debs, string folder, CancellationToken cancellationToken)
-    {
-        Directory.CreateDirectory($"{folder}/bin");
-        if (SearchPath.Has("apt-get"))
-            return UnpackFromAptAsync(tool, debs, folder, cancellationToken);
-        if (SearchPath.Has("brew"))
-            return LinkFromHomebrewAsync(tool, folder, cancellationToken);
-        throw new IOException("neither apt-get nor brew is on the PATH");
-    }
+    /// <summary>The same tool, which can also come from these Debian packages.</summary>
+    public static Tool OrFromSystem(this Tool tool, params string[] debs) => HasApt
+        ? tool with { FromSystem = (folder, deadline) => UnpackFromAptAsync(tool, debs, folder, deadline) }
+        : tool;
 
     /// <summary>Unpacks the packages and the dependencies that the system lacks, without changing the system.</summary>
     private static async Task UnpackFromAptAsync(
@@ -40,6 +36,7 @@ internal static class SystemPackages
             await RunAsync(["dpkg-deb", "--extract", package, $"{folder}/files"], cancellationToken);
         Directory.Delete(apt, recursive: true);
 
+        Directory.CreateDirectory($"{folder}/bin");
         foreach (var program in tool.Programs)
         {
             var script = $"{folder}/bin/{program}";
@@ -54,20 +51,10 @@ internal static class SystemPackages
         LD_LIBRARY_PATH=$files/usr/lib/$(uname -m)-linux-gnu exec "$files/usr/bin/{{program}}" "$@"
         """;
 
-    private static async Task LinkFromHomebrewAsync(Tool tool, string folder, CancellationToken cancellationToken)
+    private static async Task RunAsync(string[] command, CancellationToken cancellationToken)
     {
-        await RunAsync(["brew", "install", tool.Name], cancellationToken);
-        var prefix = await RunAsync(["brew", "--prefix", tool.Name], cancellationToken);
-        foreach (var program in tool.Programs)
-            File.CreateSymbolicLink($"{folder}/bin/{program}", $"{prefix}/bin/{program}");
-    }
-
-    /// <returns>The standard output.</returns>
-    private static async Task<string> RunAsync(string[] command, CancellationToken cancellationToken)
-    {
-        List<string> output = [], errors = [];
-        if (await Child.RunAsync(command[0], command[1..], output.Add, errors.Add, cancellationToken) != ExitCodes.Done)
+        List<string> errors = [];
+        if (await Child.RunAsync(command[0], command[1..], null, errors.Add, cancellationToken) != ExitCodes.Done)
             throw new IOException($"{command[0]} failed: {string.Join(' ', errors.TakeLast(3))}");
-        return string.Join('\n', output);
     }
 }

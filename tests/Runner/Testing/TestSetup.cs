@@ -9,6 +9,8 @@ namespace RedisInfra.Runner.Testing;
 /// <summary>Builds the tests, and meanwhile gets what they need: Redis servers, linters and the lab.</summary>
 internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider time)
 {
+    private const string HomebrewAdvice = "With Homebrew, run: brew install redis";
+
     private readonly Dictionary<Suite, string> _obstacles = [];
 
     /// <summary>The suites that this machine can't run, each with the reason.</summary>
@@ -77,7 +79,7 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
         if (!plan.IsQuick && usesLab)
             await TryPutOnPathAsync(TestTools.Prometheus, cancellationToken);
         if (plan.Has(Suite.Redis) && await TryPutOnPathAsync(TestTools.Redis, cancellationToken) is { } reason)
-            _obstacles[Suite.Redis] = reason;
+            _obstacles[Suite.Redis] = OperatingSystem.IsMacOS() ? $"{reason}\n{HomebrewAdvice}" : reason;
 
         // Also if the lab runs, because an interrupted test may have left a node off or cut off.
         return !usesLab || await LabScripts.UpAsync(console.WriteLine, cancellationToken) == ExitCodes.Done;
@@ -106,7 +108,10 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
     {
         await TryPutOnPathAsync(Rclone.Tool, cancellationToken);
         string[] packages = ["redis-server", "redis-tools", "nutcracker", "haproxy", "redis-redisearch"];
-        if (await LabScripts.RunAsync("packages.sh", packages, console.WriteLine, cancellationToken) != ExitCodes.Done)
+        var hasPackages = SystemPackages.HasApt
+            && await LabScripts.RunAsync("packages.sh", packages, console.WriteLine, cancellationToken)
+                == ExitCodes.Done;
+        if (!hasPackages)
             console.WriteLine("Tests that need twemproxy, HAProxy or RediSearch fail unless you have installed these.");
 
         // Without these versions, their tests skip themselves.
