@@ -47,7 +47,7 @@ internal sealed class BackedUpServers(
 
     /// <summary>A small deployment with what is special about its topology: a replica, slots or a ring.</summary>
     public static async Task<BackedUpServers> StartAsync(
-        BackupTopology topology, CancellationToken token, string version = NewerServers.System)
+        BackupTopology topology, CancellationToken token, string version = TestServers.System)
     {
         var (shards, replicas) = topology switch
         {
@@ -68,12 +68,12 @@ internal sealed class BackedUpServers(
 
     public static async Task<BackedUpServers> StartAsync(
         BackupTopology topology, int shards, int replicas, CancellationToken token,
-        string version = NewerServers.System, bool hasTls = false)
+        string version = TestServers.System, bool hasTls = false)
     {
         string[] extra =
         [
             "--cluster-enabled", topology == BackupTopology.Cluster ? "yes" : "no", "--repl-diskless-sync-delay", "0",
-            .. version == NewerServers.Redis6 ? Array.Empty<string>()
+            .. version == TestServers.Redis62 ? Array.Empty<string>()
                 : ["--enable-debug-command", "yes", "--enable-module-command", "yes", .. User],
         ];
         var started = new BackedUpServers(

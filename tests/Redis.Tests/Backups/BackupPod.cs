@@ -24,7 +24,7 @@ internal sealed class BackupPod : IAsyncDisposable
     public BackupPod(
         BackupTopology topology, IReadOnlyList<BackupServer> servers, string version, CancellationToken token)
     {
-        (_pod, _token) = (new(version == NewerServers.System ? null : version), token);
+        (_pod, _token) = (new(version == TestServers.System ? null : version), token);
         Settings = new("shop/orders", topology, servers, "redis:8", Folder, new(Last: 100))
         {
             Timeout = TimeSpan.FromSeconds(30),

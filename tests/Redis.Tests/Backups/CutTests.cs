@@ -57,16 +57,16 @@ public sealed class CutTests : BackupTest
             ["0-5460", "5461-10922", "10923-16383"], pod.ManifestOf(pod.Ids.Single()).Files.Select(file => file.Slots));
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [Trait("Category", "Soak")]
-    [InlineData(NewerServers.System)]
+    [InlineData(TestServers.System)]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public Task Backup_FiveTimesWhileSlotsMove_HasEveryKeyAtItsOwner(string version) =>
         Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(version, times: 5);
 
-    [NewerServersTheory]
-    [InlineData(NewerServers.System, 1)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System, 1)]
     [InlineData("8.6", 1)]
     [InlineData("valkey", 1)]
     public async Task Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(string version, int times)

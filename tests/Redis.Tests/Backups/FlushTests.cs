@@ -27,7 +27,7 @@ public sealed class FlushTests : BackupTest
     private const string InTransaction = "MULTI|SET {b}:unseen 1|FLUSHALL|EXEC";
     private const string InScript = "EVAL redis.call('flushall') 0";
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Redis, "FLUSHALL")]
     [InlineData(Valkey, InScript)]
     [Trait("Category", "Default")]
@@ -42,7 +42,7 @@ public sealed class FlushTests : BackupTest
         await AssertRestoredAsync(pod);
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Redis, InScript)]
     [InlineData(Valkey, InTransaction)]
     public async Task SentinelSet_IsFlushedAndLosesItsMaster_GetsItsKeysBackFromAReplica(string version, string flush)
@@ -60,7 +60,7 @@ public sealed class FlushTests : BackupTest
         await AssertRestoredAsync(successor);
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Redis, InTransaction)]
     [InlineData(Valkey, "FLUSHDB ASYNC")]
     public async Task Cluster_IsFlushedAndTheSlotMoves_TheKeysArriveAtItsNewOwner(string version, string flush)
@@ -88,7 +88,7 @@ public sealed class FlushTests : BackupTest
         Assert.Equal("99", await cluster.CountKeysAsync(1));
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Redis, "FLUSHDB")]
     [InlineData(Valkey, "FLUSHALL")]
     public async Task Pool_AShardIsFlushedAndRestarted_GetsItsKeysBack(string version, string flush)
@@ -108,20 +108,20 @@ public sealed class FlushTests : BackupTest
     [Fact]
     public async Task DatabasesAreFlushedOneAfterAnother_OnlyTheseAreRestored()
     {
-        await using var pod = await StartAsync(NewerServers.System);
+        await using var pod = await StartAsync(TestServers.System);
         await SendAsync(pod, "SET deleted 1|SELECT 2|SET later old|SELECT 3|SET lost 1|FLUSHDB|SELECT 0|DEL deleted");
         Assert.Equal([3], (await UntilNotedAsync(pod, count: 1))[0].Keys.Keys);
         await SendAsync(pod, "SELECT 2|SET later 1|FLUSHDB|SELECT 0");
         await UntilNotedAsync(pod, count: 2);
 
-        await UndoAsync(BackupTopology.Standalone, NewerServers.System, [[pod]], namesFirst: false);
+        await UndoAsync(BackupTopology.Standalone, TestServers.System, [[pod]], namesFirst: false);
 
         Assert.Equal("", await SendAsync(pod, "GET deleted"));
         Assert.Equal("1", await SendAsync(pod, "SELECT 3|GET lost"));
         Assert.Equal("1", await SendAsync(pod, "SELECT 2|GET later"));
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Redis)]
     [InlineData(Valkey)]
     public async Task FlushOfManyKeys_WhoseClientDoesNotWaitForTheReply_IsKept(string version)
@@ -141,7 +141,7 @@ public sealed class FlushTests : BackupTest
     [Fact]
     public async Task RepeatedFlushes_AddNoFilesAndNoEvents_AndExpireAfterADay()
     {
-        await using var pod = await StartAsync(NewerServers.System);
+        await using var pod = await StartAsync(TestServers.System);
         IReadOnlyList<NotedFlush> noted = [];
         for (var round = 1; round <= 4; round++)
         {
@@ -168,7 +168,7 @@ public sealed class FlushTests : BackupTest
     [Fact]
     public async Task OnlyAnAnnouncedOrEmptyFlushIsNotKept_AndOnlyARequestErasesFiles()
     {
-        await using var pod = await StartAsync(NewerServers.System);
+        await using var pod = await StartAsync(TestServers.System);
         await SendAsync(pod, "FLUSHALL|SET a 1|SELECT 1|SET a 1|fLUSHALL|SELECT 0");
         var first = (await UntilNotedAsync(pod, count: 1))[0];
 
@@ -211,7 +211,7 @@ public sealed class FlushTests : BackupTest
     [Fact]
     public async Task Files_AreIncomplete_AreNotSent()
     {
-        await using var pod = await StartAsync(NewerServers.System);
+        await using var pod = await StartAsync(TestServers.System);
         await SendAsync(pod, "SET a 1|FLUSHALL");
         var flush = (await UntilNotedAsync(pod, count: 1))[0];
 
@@ -228,7 +228,7 @@ public sealed class FlushTests : BackupTest
 
     private async Task<LocalPod> StartAsync(string version)
     {
-        var pod = new LocalPod(version == NewerServers.System ? null : version);
+        var pod = new LocalPod(version == TestServers.System ? null : version);
         await pod.StartAsync(new(), Token);
         await UntilFollowedAsync(pod);
         return pod;

@@ -19,12 +19,12 @@ public sealed class FullCacheTests : BackupTest
     private const long MaxMemory = 12 << 20;
     private const string Valkey = "valkey-9.1.0";
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System, BackupTopology.Standalone, 1, 0, "noeviction")]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(TestServers.System, BackupTopology.Standalone, 1, 0, "noeviction")]
     [InlineData(Valkey, BackupTopology.Sentinel, 1, 1, "allkeys-lru")]
     [InlineData("8.6", BackupTopology.Cluster, 3, 0, "volatile-lru")]
-    [InlineData(NewerServers.System, BackupTopology.Cluster, 3, 0, "allkeys-lfu")]
-    [InlineData(NewerServers.System, BackupTopology.Twemproxy, 1, 0, "allkeys-random")]
+    [InlineData(TestServers.System, BackupTopology.Cluster, 3, 0, "allkeys-lfu")]
+    [InlineData(TestServers.System, BackupTopology.Twemproxy, 1, 0, "allkeys-random")]
     public async Task FullServers_PassTheTestAndThePreview_AndGetAllKeysBack(
         string version, BackupTopology topology, int shards, int replicas, string policy)
     {

@@ -22,7 +22,7 @@ public sealed class LargeKeyRestoreTests : BackupTest
         MemoryLimit = 128 * Mebibyte,
     };
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(BackupTopology.Standalone, 1, 0)]
     [InlineData(BackupTopology.Sentinel, 1, 1)]
     [InlineData(BackupTopology.Cluster, 3, 0)]

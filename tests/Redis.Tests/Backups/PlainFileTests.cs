@@ -15,8 +15,8 @@ public sealed class PlainFileTests : BackupTest
     private const byte ExpiresInSeconds = 0xFD, SelectDatabase = 0xFE, End = 0xFF;
     private const byte StringType = 0, ListType = 1, SortedSetType = 3, ModuleType = 7, ZipmapType = 9;
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(TestServers.System)]
     [InlineData("8.6")]
     [InlineData(Valkey)]
     public async Task FormatsWithoutAChecksum_AreRestored(string version)
@@ -79,8 +79,8 @@ public sealed class PlainFileTests : BackupTest
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(TestServers.System)]
     [InlineData("8.6")]
     [InlineData(Valkey)]
     public async Task FileDoesNotLoad_TheRefusalSaysWhy_AndNothingIsWritten(string version)

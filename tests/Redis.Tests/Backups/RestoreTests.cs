@@ -13,12 +13,12 @@ namespace Redis.Tests.Backups;
 /// <summary>A restore gives the same contents in any shape, or refuses before it writes.</summary>
 public sealed class RestoreTests : BackupTest
 {
-    private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
+    private const string Valkey = "valkey-9.1.0", Oldest = TestServers.System;
 
     /// <summary>With so little memory, the large keys of the sample are rebuilt by commands.</summary>
     private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [Trait("Category", "Default")]
     [InlineData(Oldest, BackupTopology.Cluster, 3, Oldest, false, false)]
     [InlineData("8.6", BackupTopology.Cluster, 5, "8.6", true, true)]
@@ -79,7 +79,7 @@ public sealed class RestoreTests : BackupTest
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData("8.6")]
     public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
     {
@@ -106,7 +106,7 @@ public sealed class RestoreTests : BackupTest
         Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(desired)));
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData("8.6", "8.0")]
     [InlineData("8.6", Valkey)]
     [InlineData(Valkey, Valkey)]

@@ -17,7 +17,7 @@ internal static class SampleData
     {
         RespCommand[] commands =
         [
-            servers.Version == NewerServers.Redis6
+            servers.Version == TestServers.Redis62
                 ? RespCommand.Create("PING") : RespCommand.Create("FUNCTION", "LOAD", Library),
             RespCommand.OfBinary(["SET"], [new byte[] { 0, 255, 13, 10, (byte)'{' }, new byte[] { 0, 200 }]),
             RespCommand.Create("SET", "", ""),

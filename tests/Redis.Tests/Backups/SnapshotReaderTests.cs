@@ -14,9 +14,9 @@ public sealed class SnapshotReaderTests : BackupTest
 {
     private const string Valkey = "valkey-9.1.0";
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System, BackupTopology.Standalone, "allkeys-lru")]
-    [InlineData(NewerServers.Redis6, BackupTopology.Standalone, "allkeys-lfu")]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(TestServers.System, BackupTopology.Standalone, "allkeys-lru")]
+    [InlineData(TestServers.Redis62, BackupTopology.Standalone, "allkeys-lfu")]
     [InlineData("8.0", BackupTopology.Standalone, "noeviction")]
     [InlineData("8.6", BackupTopology.Cluster, "noeviction")]
     [InlineData(Valkey, BackupTopology.Cluster, "noeviction")]
@@ -25,7 +25,7 @@ public sealed class SnapshotReaderTests : BackupTest
     {
         var shards = topology == BackupTopology.Cluster ? 3 : 1;
         await using var servers = await BackedUpServers.StartAsync(topology, shards, 0, Token, version);
-        await SampleData.FillAsync(servers, expiresFields: version is not (NewerServers.System or NewerServers.Redis6));
+        await SampleData.FillAsync(servers, expiresFields: version is not (TestServers.System or TestServers.Redis62));
         string[] lines =
         [
             $"CONFIG SET maxmemory-policy {policy}", "SET -7 a", "SET 300 a", "SET 70000 a",

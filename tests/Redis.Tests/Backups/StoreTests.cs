@@ -58,7 +58,7 @@ public sealed class StoreTests : BackupTest
         await pod.FailsAsync(RestoreCommand, "RI7082 .*restore.scratchSize");
     }
 
-    [NewerServersTheory("valkey-9.1.0")]
+    [PinnedServersTheory("valkey-9.1.0")]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey-9.1.0")]

@@ -19,10 +19,10 @@ public sealed class TestRestoreTests : BackupTest
     [InlineData(BackupTopology.Cluster)]
     [InlineData(BackupTopology.Twemproxy)]
     public Task DamagedValue_InOtherTopologies(BackupTopology topology) =>
-        DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(topology, NewerServers.System);
+        DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(topology, TestServers.System);
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(BackupTopology.Standalone, NewerServers.System)]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(BackupTopology.Standalone, TestServers.System)]
     [InlineData(BackupTopology.Standalone, "8.6")]
     [InlineData(BackupTopology.Standalone, Valkey)]
     public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(

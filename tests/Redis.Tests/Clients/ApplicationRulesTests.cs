@@ -24,7 +24,7 @@ public sealed class ApplicationRulesTests
         "REPLICAOF NO ONE", "CLUSTER RESET", "CLUSTER FAILOVER", "SYNC", "MONITOR", "SCRIPT DEBUG SYNC",
     ];
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(null)]
     [InlineData("8.6")]
     [InlineData("valkey")]
@@ -48,7 +48,7 @@ public sealed class ApplicationRulesTests
     /// The rules allow whatever a server doesn't count as dangerous, so a new version must be looked at. AclTableTests
     /// shows its new commands. UPDATE_SNAPSHOTS=1 writes the files.
     /// </summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("redis-8.8.0", "redis")]
     [InlineData("valkey-9.1.0", "valkey")]
     public async Task Default_DeniesTheKnownCommands(string version, string engine)

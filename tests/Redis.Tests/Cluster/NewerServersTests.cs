@@ -8,7 +8,7 @@ namespace Redis.Tests.Cluster;
 
 public sealed class NewerServersTests
 {
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.0", "8.")]
     [InlineData("8.6", "8.")]
     [InlineData("valkey", "valkey ")]

@@ -16,7 +16,7 @@ public sealed class ReplacedPodTests
     public Task Pods_ReplacedOneAfterTheOther_KeepEveryKey(bool isPersistent, bool isExternal) =>
         ReplaceAsync(new(isPersistent ? RedisPersistence.Both() : RedisPersistence.None, isExternal));
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public Task Pods_OfNewerServersReplaced_KeepEveryKey(string version) =>

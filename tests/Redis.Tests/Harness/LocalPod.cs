@@ -62,7 +62,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public string Log => File.Exists(PathOf("/log")) ? File.ReadAllText(PathOf("/log")) : "";
 
     public string ServerProgram =>
-        version is null ? "redis-server" : $"{NewerServers.Script} run {version} redis-server";
+        version is null ? "redis-server" : $"{TestServers.Script} run {version} redis-server";
 
     public string PathOf(string path) => _root + path;
 

@@ -27,15 +27,15 @@ public sealed class RedisServer : IDisposable
     public int Port { get; }
 
     public static RedisServer Start(string folder, int port, params string[] arguments) =>
-        Start(NewerServers.System, folder, port, arguments);
+        Start(TestServers.System, folder, port, arguments);
 
-    /// <summary>A server of a version that <see cref="NewerServers"/> knows.</summary>
+    /// <summary>A server of a version that <see cref="TestServers"/> knows.</summary>
     public static RedisServer Start(string version, string folder, int port, params string[] arguments)
     {
         Directory.CreateDirectory(folder);
-        return version == NewerServers.System
+        return version == TestServers.System
             ? new RedisServer(FindOnPath("redis-server"), folder, port, arguments)
-            : new RedisServer(NewerServers.Script, folder, port, ["run", version, "redis-server", .. arguments]);
+            : new RedisServer(TestServers.Script, folder, port, ["run", version, "redis-server", .. arguments]);
     }
 
     public static string FindOnPath(string program)

@@ -29,13 +29,13 @@ public sealed class RedisServers : IAsyncDisposable
     public string? CaCertificate { get; private init; }
 
     public static Task<RedisServers> StartAsync(int shards, int replicas, params string[] extra) =>
-        StartAsync(NewerServers.System, shards, replicas, tlsName: null, extra);
+        StartAsync(TestServers.System, shards, replicas, tlsName: null, extra);
 
     /// <summary>Servers that speak only TLS, with a certificate for 127.0.0.1 or, if not empty, for a name.</summary>
     public static Task<RedisServers> StartWithTlsAsync(int shards, int replicas, string name, params string[] extra) =>
-        StartAsync(NewerServers.System, shards, replicas, tlsName: name, extra);
+        StartAsync(TestServers.System, shards, replicas, tlsName: name, extra);
 
-    /// <summary>Servers of a version that <see cref="NewerServers"/> knows.</summary>
+    /// <summary>Servers of a version that <see cref="TestServers"/> knows.</summary>
     public static Task<RedisServers> StartVersionAsync(
         string version, int shards, int replicas, params string[] extra) =>
         StartAsync(version, shards, replicas, tlsName: null, extra);

@@ -57,7 +57,7 @@ public sealed class GuardTests : IAsyncLifetime
     }
 
     /// <summary>The lab tests show that stalled subscribers are then disconnected.</summary>
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Valkey)]
     public async Task Replies_OfValkey_AreCopiedSoThatTheyCountForClients(string version)
     {
@@ -94,7 +94,7 @@ public sealed class GuardTests : IAsyncLifetime
         await server.UntilAsync(report => report.LacksDefragmentation);
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Valkey)]
     public async Task Fragmentation_CloseToTheLimit_IsRemoved_AndIsNoDrift(string version)
     {

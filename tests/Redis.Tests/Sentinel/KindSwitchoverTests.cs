@@ -12,7 +12,7 @@ public sealed class KindSwitchoverTests : SetTest
 {
     private readonly ConcurrentBag<string> _errorReplies = [];
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(null)]
     [InlineData("valkey")]
     public async Task Switchover_ClientsReconnectAtOnce_GetNoErrorReplyAndNoWriteIsLostOrDoubled(string? version)

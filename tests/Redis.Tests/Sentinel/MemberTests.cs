@@ -224,7 +224,7 @@ public sealed class MemberTests : SetTest
         await AllHaveAllAsync();
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public async Task NewerServers_IgnoreApplications_AndSwitchOver(string version)

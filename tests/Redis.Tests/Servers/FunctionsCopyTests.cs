@@ -13,7 +13,7 @@ public sealed class FunctionsCopyTests
     private const string One = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
     private const string Two = "#!lua name=two\nredis.register_function('two', function() return 2 end)";
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

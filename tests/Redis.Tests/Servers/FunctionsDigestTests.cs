@@ -12,7 +12,7 @@ public sealed class FunctionsDigestTests
     private const string Two = "#!lua name=two\nredis.register_function('two', function() return 2 end)";
     private const string OtherTwo = "#!lua name=two\nredis.register_function('two', function() return 22 end)";
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

@@ -6,8 +6,8 @@ namespace Redis.Tests.Servers;
 public sealed class LiveSettingsTests
 {
     /// <summary>A directive that some version doesn't take up while it runs would need a restart.</summary>
-    [NewerServersTheory]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System)]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

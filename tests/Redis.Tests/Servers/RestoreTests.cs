@@ -28,12 +28,12 @@ public sealed class RestoreTests : IDisposable
 
     public static TheoryData<string, string, string> Changes => new()
     {
-        { NewerServers.System, "rdb", "aof" },
-        { NewerServers.System, "rdb", "both always" },
-        { NewerServers.System, "aof", "rdb" },
-        { NewerServers.System, "both", "rdb" },
-        { NewerServers.System, "aof", "both" },
-        { NewerServers.System, "both", "aof by the system" },
+        { TestServers.System, "rdb", "aof" },
+        { TestServers.System, "rdb", "both always" },
+        { TestServers.System, "aof", "rdb" },
+        { TestServers.System, "both", "rdb" },
+        { TestServers.System, "aof", "both" },
+        { TestServers.System, "both", "aof by the system" },
     };
 
     public static TheoryData<string, string, string> NewerChanges => new()
@@ -189,7 +189,7 @@ public sealed class RestoreTests : IDisposable
     public Task Persistence_Changed_KeepsEveryKey(string version, string before, string after) =>
         ChangeAsync(version, before, after);
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [MemberData(nameof(NewerChanges))]
     public Task Persistence_ChangedOnNewerServers_KeepsEveryKey(string version, string before, string after) =>
         ChangeAsync(version, before, after);
@@ -243,7 +243,7 @@ public sealed class RestoreTests : IDisposable
 
     private async Task ChangeAsync(string version, string before, string after)
     {
-        await using var server = new LocalPod(version == NewerServers.System ? null : version);
+        await using var server = new LocalPod(version == TestServers.System ? null : version);
         await server.StartAsync(s_all[before], _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);

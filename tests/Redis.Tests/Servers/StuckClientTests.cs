@@ -11,7 +11,7 @@ public sealed class StuckClientTests
 {
     private static readonly byte[] s_write = RespCommand.Create("SET", "key", new string('x', 1000)).Encoded.ToArray();
 
-    [NewerServersTheory("valkey-9.1.0")]
+    [PinnedServersTheory("valkey-9.1.0")]
     [InlineData("valkey-9.1.0", true)]
     [InlineData("valkey", false)]
     public async Task Pause_HoldsALargePipelineBack_ItsClientDoesNotHang_AndOthersStay(string version, bool hasBug)

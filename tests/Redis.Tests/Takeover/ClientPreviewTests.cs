@@ -20,9 +20,9 @@ public sealed class ClientPreviewTests : TakeoverFixture
 {
     private static readonly IPAddress s_application = IPAddress.Parse("127.0.0.9");
 
-    [NewerServersTheory(NewerServers.Redis6)]
-    [InlineData(NewerServers.Redis6)]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory(TestServers.Redis62)]
+    [InlineData(TestServers.Redis62)]
+    [InlineData(TestServers.System)]
     [InlineData("8.6")]
     public async Task Plan_WithoutAPassword_IgnoresRehearsalsAndHandshakes_ButNamesAnAdminClient(string version)
     {

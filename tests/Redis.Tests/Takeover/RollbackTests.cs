@@ -40,8 +40,8 @@ public sealed class RollbackTests : TakeoverFixture
         Assert.StartsWith("RI8037", await scene.RefusalAsync());
     }
 
-    [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System, true)]
+    [PinnedServersTheory(Valkey)]
+    [InlineData(TestServers.System, true)]
     [InlineData("8.6", false)]
     [InlineData("8.6", true)]
     [InlineData(Valkey, true)]

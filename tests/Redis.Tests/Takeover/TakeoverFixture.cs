@@ -22,7 +22,7 @@ public abstract class TakeoverFixture : IDisposable
     }
 
     private protected Task<BackedUpServers> StartAsync(
-        BackupTopology topology, string version = NewerServers.System) =>
+        BackupTopology topology, string version = TestServers.System) =>
         BackedUpServers.StartAsync(topology, topology == BackupTopology.Standalone ? 1 : 3, 0, Token, version);
 
     private protected async Task<string> SettingsAsync(BackedUpServers servers) => string.Join(

@@ -9,9 +9,9 @@ namespace Redis.Tests.Takeover;
 /// <summary>A takeover ends with all keys and one writable side, or leaves the source as it was.</summary>
 public sealed class TakeoverTests : TakeoverFixture
 {
-    private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
+    private const string Valkey = "valkey-9.1.0", Oldest = TestServers.System;
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(Oldest, BackupTopology.Standalone, "8.6", BackupTopology.Cluster, false)]
     [InlineData("8.6", BackupTopology.Cluster, Oldest, BackupTopology.Standalone, false)]
     [InlineData("8.6", BackupTopology.Cluster, Valkey, BackupTopology.Twemproxy, true)]
@@ -40,7 +40,7 @@ public sealed class TakeoverTests : TakeoverFixture
         Assert.Null((await scene.Run.ReadProgressAsync(Token)).Work);
     }
 
-    [NewerServersTheory(Valkey)]
+    [PinnedServersTheory(Valkey)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task KeyOfATypeThatTheEngineLacks_IsRefusedBeforeTheFence_AlsoIfNoSampleHasIt(bool isSampled)
@@ -62,12 +62,12 @@ public sealed class TakeoverTests : TakeoverFixture
     }
 
     /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
-    [NewerServersTheory(NewerServers.Redis6)]
+    [PinnedServersTheory(TestServers.Redis62)]
     [InlineData(BackupTopology.Standalone, BackupTopology.Cluster)]
     [InlineData(BackupTopology.Cluster, BackupTopology.Standalone)]
     public async Task Redis6_UnderLoad_HasEqualContents(BackupTopology shape, BackupTopology topology)
     {
-        await using var old = await StartAsync(shape, NewerServers.Redis6);
+        await using var old = await StartAsync(shape, TestServers.Redis62);
         await using var twin = await StartAsync(BackupTopology.Standalone);
         await using var desired = await StartAsync(topology, "8.6");
         using var scene = new TakeoverScene(old, desired, Token);

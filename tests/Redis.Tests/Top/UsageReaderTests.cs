@@ -27,8 +27,8 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _deadline.Dispose();
 
-    [NewerServersTheory]
-    [InlineData(NewerServers.System, false)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System, false)]
     [InlineData("8.0", false)]
     [InlineData("8.6", true)]
     [InlineData(Newest, true)]
@@ -67,7 +67,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task ReadAsync_ScanTimeIsUp_IsIncomplete()
     {
-        await StartAsync(NewerServers.System);
+        await StartAsync(TestServers.System);
         await SendAsync("EVAL", ManyKeys, "0");
         _reader = _reader with { ScanTime = TimeSpan.Zero };
 
@@ -80,7 +80,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task ReadAsync_SizesAreRefused_IsAFailureAndNoEmptyResult()
     {
-        await StartAsync(NewerServers.System);
+        await StartAsync(TestServers.System);
         await SendAsync("SET", "a", "1");
         await SendAsync("ACL", "SETUSER", "default", "-memory");
 
@@ -91,7 +91,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
         Assert.NotNull(usage.Load);
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("noeviction")]
     [InlineData("allkeys-lru")]
     public async Task ReadAsync_NearlyFullServer_TracksNoHotKeysAndEvictsNothing(string policy)
@@ -108,7 +108,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
         Assert.Equal(5000, (await SendAsync("DBSIZE")).Integer);
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task ReadAsync_SessionOfAnotherClient_IsLeftAlone(bool isActive)
@@ -124,7 +124,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
         await AssertOtherSessionAsync(isActive);
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(Newest)]
     public async Task ReadAsync_AnotherClientReplacesOurSession_LeavesTheNewSessionAlone(string version)
     {
@@ -142,7 +142,7 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
         await AssertOtherSessionAsync(isActive: true);
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(Newest)]
     public async Task ReadAsync_Cancelled_RemovesOurSession(string version)
     {

@@ -8,8 +8,8 @@ public sealed record PlainServerOptions
     /// <summary>An append-only file, written through.</summary>
     public bool KeepsKeys { get; init; }
 
-    /// <summary>One that <see cref="NewerServers"/> knows.</summary>
-    public string Version { get; init; } = NewerServers.System;
+    /// <summary>One that <see cref="TestServers"/> knows.</summary>
+    public string Version { get; init; } = TestServers.System;
 
     /// <summary>What clients, the proxy and the mover sign in with.</summary>
     public string? Password { get; init; }

@@ -35,7 +35,7 @@ public sealed class RingMatrixTests : RingScene
         await ThereAndBackAsync();
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

@@ -12,7 +12,7 @@ namespace Redis.Tests.Cluster.Migration;
 [Trait("Category", "Default")]
 public sealed class AtomicTests(ITestOutputHelper output)
 {
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6", MigrationMethod.RedisImport)]
     [InlineData("valkey", MigrationMethod.ValkeyMigrateSlots)]
     [InlineData("8.0", MigrationMethod.Windows)]
@@ -40,7 +40,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         Assert.All(grown.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public async Task RunAsync_WindowsAreAskedFor_WorkThereToo(string version)
@@ -56,7 +56,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public async Task RunAsync_CancelledAndKilled_TheNextRunFinishes(string version)
@@ -95,7 +95,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     /// From failover-granted on the target may own the slots: a source whose job is cancelled then takes writes that
     /// are lost as soon as it hears of that. The target is held back by the server's own switch for tests.
     /// </summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("valkey")]
     public async Task RunAsync_CancelledWhenTheSourceHasGivenItsWord_WaitsForTheEnd(string version)
     {
@@ -131,7 +131,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     /// <summary>Hazard 20. The servers' own pause is 1 s here. A pause that stays so is like a longer hang.</summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task RunAsync_TheDestinationTakesOverLate_WritersWait_OrTheLossIsReported(bool isLengthened)
@@ -153,7 +153,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     /// <summary>Before that nothing is lost by giving up, and the server does it.</summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("valkey")]
     public async Task RunAsync_CancelledBeforeThat_TheServerGivesItUp(string version)
     {
@@ -180,7 +180,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     /// <summary>No server gets more tasks at a time than it accepts, whatever the plan.</summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public async Task RunAsync_SeveralSourcesAndDestinations_AreMatched(string version)
@@ -199,7 +199,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     /// Servers that can't log in to each other. This program can, so it moves the keys, unless the user has chosen a
     /// method.
     /// </summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData(null)]
     [InlineData(MigrationMethod.ValkeyMigrateSlots)]
     public async Task RunAsync_TheServersTaskFails_SaysWhyAndUsesWindows(MigrationMethod? chosen)
@@ -229,7 +229,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
         await cluster.Keys.AssertAllAsync();
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("valkey")]
     public async Task RunAsync_MigrationHangs_CancelsItAndUsesWindows(string version)
     {

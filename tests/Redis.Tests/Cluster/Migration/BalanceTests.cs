@@ -15,9 +15,9 @@ public sealed class BalanceTests(ITestOutputHelper output)
 {
     private const int MiB = 1024 * 1024;
 
-    [NewerServersTheory]
-    [InlineData(NewerServers.System, SlotBalance.Slots)]
-    [InlineData(NewerServers.System, SlotBalance.Bytes)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System, SlotBalance.Slots)]
+    [InlineData(TestServers.System, SlotBalance.Bytes)]
     [InlineData("8.0", SlotBalance.Bytes)]
     [InlineData("8.6", SlotBalance.Slots)]
     [InlineData("8.6", SlotBalance.Bytes)]
@@ -62,8 +62,8 @@ public sealed class BalanceTests(ITestOutputHelper output)
         }
     }
 
-    [NewerServersTheory]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System)]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

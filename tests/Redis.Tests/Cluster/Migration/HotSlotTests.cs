@@ -20,7 +20,7 @@ public sealed class HotSlotTests(ITestOutputHelper output)
     /// <summary>Slot 3300, which the first shard owns.</summary>
     private const string Tag = "{b}";
 
-    [NewerServersTheory(Affected)]
+    [PinnedServersTheory(Affected)]
     [Trait("Category", "Soak")]
     [InlineData(Affected)]
     [InlineData("valkey")]
@@ -75,6 +75,6 @@ public sealed class HotSlotTests(ITestOutputHelper output)
                     SET "$1:__rand_int__" value-of-some-length > /dev/null 2>&1
             done; done
             """,
-            NewerServers.Script, Tag,
+            TestServers.Script, Tag,
         ]);
 }

@@ -62,7 +62,7 @@ public sealed class MoveCluster : IAsyncDisposable
     public RebalanceRequest Some => new(Desired(Shards).WithWeights([50, 50, 50, 1]));
 
     public static async Task<MoveCluster> StartAsync(
-        int formed = Shards, int replicas = 0, string version = NewerServers.System, ClusterAccess? access = null,
+        int formed = Shards, int replicas = 0, string version = TestServers.System, ClusterAccess? access = null,
         TimeSpan? deadline = null, params string[] extra)
     {
         var servers = await RedisServers.StartVersionAsync(version, Shards, replicas,

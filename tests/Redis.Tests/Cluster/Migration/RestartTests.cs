@@ -39,7 +39,7 @@ public sealed class RestartTests
         Assert.Equal(0, (await cluster.SendAsync(cluster.Master(3), "EXISTS", key)).Integer);
     }
 
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("8.6")]
     [InlineData("valkey")]
     public async Task RunAsync_NewerServers_BringNoDeletedKeyBack(string version)

@@ -30,8 +30,8 @@ public sealed class SavedSettingTests
         await cluster.AssertAtRestAsync();
     }
 
-    [NewerServersTheory]
-    [InlineData(NewerServers.System)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System)]
     [InlineData("8.0")]
     [InlineData("8.6")]
     [InlineData("valkey")]

@@ -14,7 +14,7 @@ public sealed class RetireTests
     private const int TimeoutMs = 2000;
 
     /// <summary>Valkey meets nodes again that haven't connected to it for the node timeout.</summary>
-    [NewerServersTheory]
+    [PinnedServersTheory]
     [InlineData("system")]
     [InlineData("8.6")]
     [InlineData("valkey")]

@@ -1,13 +1,13 @@
 namespace Redis.Tests.Harness;
 
 /// <summary>Redis 8 and Valkey 9, which infra/lab/servers.sh unpacks beside the system's own servers.</summary>
-public static class NewerServers
+public static class TestServers
 {
     /// <summary>The version that is on the PATH.</summary>
     public const string System = "system";
 
     /// <summary>Too old for a deployment, but a takeover reads it.</summary>
-    public const string Redis6 = "redis-6.2.6";
+    public const string Redis62 = "redis-6.2.6";
 
     public static string Script { get; } = Path.Combine(Root(), "infra", "lab", "servers.sh");
 
