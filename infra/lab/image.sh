@@ -8,8 +8,8 @@ name=$1
 cd / # the folder in which the lab was started may be gone
 
 # These versions have the minor numbers of the default images: a test checks that.
-REDIS_VERSION=8.8
-VALKEY_VERSION=9.1
+REDIS_VERSION=8.8.0
+VALKEY_VERSION=9.1.0
 RCLONE_VERSION=1.73.3
 HAPROXY_VERSION=3.0   # in Debian 13
 ZOOKEEPER_VERSION=3.9 # in Debian 13

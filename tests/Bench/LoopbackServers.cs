@@ -76,8 +76,11 @@ internal sealed class LoopbackServers : IAsyncDisposable
     {
         var port = FreePorts.Next();
         var folder = Directory.CreateDirectory(Path.Combine(_folder, $"{port}")).FullName;
-        var start = build.Command("redis-server", ["--port", $"{port}", "--bind", "127.0.0.1", "--cluster-enabled",
-            _isCluster ? "yes" : "no", "--save", "", "--logfile", "log", "--enable-debug-command", "local"]);
+        var start = build.Server(
+        [
+            "--port", $"{port}", "--bind", "127.0.0.1", "--cluster-enabled", _isCluster ? "yes" : "no", "--save", "",
+            "--logfile", "log", "--enable-debug-command", "local",
+        ]);
         start.WorkingDirectory = folder;
         _processes.Add(Process.Start(start) ?? throw new InvalidOperationException("redis-server didn't start"));
         _members.Add(new Member($"bench-{port}", shard, index, "127.0.0.1", port));

@@ -1,37 +1,41 @@
 using System.Diagnostics;
-using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Bench;
 
-/// <summary>Which build of Redis is measured, and how its programs are run.</summary>
-/// <param name="Name">"system" for what is on the PATH, else what the script calls it: 8.0, 8.6, valkey.</param>
-/// <param name="Script">infra/lab/servers.sh; null for the system's own.</param>
-public sealed record ServerBuild(string Name, string? Script)
+/// <summary>A build of Redis or Valkey, and how tests and benchmarks run its programs.</summary>
+/// <param name="Name">One of <see cref="TestServers"/>.</param>
+public sealed record ServerBuild(string Name)
 {
     /// <summary>What is on the PATH.</summary>
-    public static ServerBuild System { get; } = new("system", null);
+    public static ServerBuild System { get; } = new(TestServers.System);
 
-    /// <summary>Whether this build is installed.</summary>
-    public bool CanRun
+    /// <summary>The full path of the server.</summary>
+    public string ServerProgram => PathOf("redis-server");
+
+    /// <summary>The full path of one of its programs, by the name that it has in Redis.</summary>
+    public string PathOf(string program) => Name == TestServers.System
+        ? SearchPath.Find(Environment.GetEnvironmentVariable("PATH"), program)
+            ?? throw Missing($"{program} isn't on the PATH.", "Install Redis, without starting its service.")
+        : TestServers.PathOf(Name, program);
+
+    /// <summary>Installs a pinned version, unless it is there.</summary>
+    /// <exception cref="DiagnosticException">RI6063: it couldn't be installed.</exception>
+    public async Task InstallAsync(CancellationToken cancellationToken)
     {
-        get
-        {
-            var start = Command("redis-server", ["--version"]);
-            start.RedirectStandardOutput = start.RedirectStandardError = true;
-            using var process = Process.Start(start)!;
-            process.WaitForExit();
-            return process.ExitCode == 0;
-        }
+        if (Name != TestServers.System && await TestServers.TryInstallAsync(Name, cancellationToken) is { } failure)
+            throw Missing(failure, "Install micromamba, and check that it reaches conda-forge.");
     }
 
-    /// <summary>The build with this name.</summary>
-    public static ServerBuild Named(string name) =>
-        name == System.Name ? System : new(name, Path.Combine(Repository.Root, "infra", "lab", "servers.sh"));
+    /// <summary>The command that starts a server.</summary>
+    public ProcessStartInfo Server(IEnumerable<string> arguments) => new(ServerProgram, arguments);
 
-    /// <summary>How one of its programs is started.</summary>
-    /// <param name="program">redis-server or redis-cli.</param>
-    /// <param name="arguments">Its arguments.</param>
-    public ProcessStartInfo Command(string program, IEnumerable<string> arguments) => Script is null
-        ? new ProcessStartInfo(program, arguments)
-        : new ProcessStartInfo(Script, ["run", Name, program, .. arguments]);
+    /// <summary>The command that runs redis-cli or valkey-cli.</summary>
+    public ProcessStartInfo Cli(IEnumerable<string> arguments) => new(PathOf("redis-cli"), arguments);
+
+    private static DiagnosticException Missing(string text, string remedy) =>
+        new(CommandLineErrors.ProgramMissing.At("server", text, remedy: remedy));
 }

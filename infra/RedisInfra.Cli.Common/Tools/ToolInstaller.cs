@@ -31,11 +31,9 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     /// <exception cref="DiagnosticException">RI6063: the installation has failed for another reason.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(Tool tool, CancellationToken cancellationToken)
     {
-        var home = Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
-        var installed = ProgramsIn(home, tool);
+        var installed = ProgramsIn(HomeOf(tool), tool);
         var onPath = tool.Programs.Select(program => SearchPath.Find(variable("PATH"), program)).ToList();
         List<string> tried = [];
-        var isUnavailable = false;
         string? unfit = null;
         var missing = onPath.IndexOf(null);
         var notInstalledByUs = onPath.OfType<string>().Except(installed);
@@ -53,23 +51,12 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             return [.. onPath.OfType<string>()];
         }
 
-        try
+        var outcome = await TryInstallAsync(tool, tried, cancellationToken);
+        if (outcome == InstallOutcome.Installed)
         {
-            if (IsComplete(home, tool) || await InstallAsync(tool, home, tried, cancellationToken))
-            {
-                if (unfit is not null)
-                    report(unfit);
-                return installed;
-            }
-        }
-        catch (HttpRequestException failed)
-        {
-            tried.Add($"download: {failed.Message}");
-            isUnavailable = true;
-        }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
-        {
-            tried.Add($"installing in {cache}: {failed.Message}");
+            if (unfit is not null)
+                report(unfit);
+            return installed;
         }
 
         var conda = tool.Packages.Count == 0 ? "" : ", or install micromamba";
@@ -79,7 +66,32 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         var error = CommandLineErrors.ProgramMissing.At(
             tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{attempts}",
             remedy: $"Install it and put {programs} on the PATH{conda}{mirror}.");
-        throw isUnavailable ? new UnreachableException(error) : new DiagnosticException(error);
+        throw outcome == InstallOutcome.Unavailable ? new UnreachableException(error) : new DiagnosticException(error);
+    }
+
+    /// <summary>The folder of the tool's installation, which may not exist yet.</summary>
+    public string HomeOf(Tool tool) => Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
+
+    /// <summary>Installs the tool, whatever the PATH has. Each method that fails adds its reason to the list.</summary>
+    public async Task<InstallOutcome> TryInstallAsync(
+        Tool tool, List<string> tried, CancellationToken cancellationToken)
+    {
+        var home = HomeOf(tool);
+        try
+        {
+            var isInstalled = IsComplete(home, tool) || await InstallAsync(tool, home, tried, cancellationToken);
+            return isInstalled ? InstallOutcome.Installed : InstallOutcome.Failed;
+        }
+        catch (HttpRequestException failed)
+        {
+            tried.Add($"download: {failed.Message}");
+            return InstallOutcome.Unavailable;
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            tried.Add($"installing in {cache}: {failed.Message}");
+            return InstallOutcome.Failed;
+        }
     }
 
     private static string[] ProgramsIn(string folder, Tool tool) =>
@@ -121,9 +133,6 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         return null;
     }
 
-    /// <summary>
-    /// Returns whether the tool is installed now. Each installation method that fails adds its reason to the list.
-    /// </summary>
     /// <exception cref="HttpRequestException">The release, which is the last method, is unavailable.</exception>
     private async Task<bool> InstallAsync(
         Tool tool, string home, List<string> tried, CancellationToken cancellationToken)
@@ -261,4 +270,16 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             hasReported = true;
         }
     }
+}
+
+/// <summary>How an installation has ended.</summary>
+internal enum InstallOutcome
+{
+    Installed,
+
+    /// <summary>The server of the release is unreachable, or lacks the file.</summary>
+    Unavailable,
+
+    /// <summary>Any other failure, such as a wrong checksum.</summary>
+    Failed,
 }

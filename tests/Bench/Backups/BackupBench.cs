@@ -167,5 +167,5 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
         && !reply.IsError ? reply : throw new InvalidOperationException($"{words[0]} has failed at {member.Endpoint}");
 
     private Task<MeasuredProcess> RedisCliAsync(params string[] arguments) =>
-        MeasuredProcess.SucceedAsync(build.Command("redis-cli", arguments), token);
+        MeasuredProcess.SucceedAsync(build.Cli(arguments), token);
 }

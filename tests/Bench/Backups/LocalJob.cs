@@ -29,7 +29,7 @@ internal sealed class LocalJob(ServerBuild build, IReadOnlyDictionary<string, st
             var start = Stopwatch.GetTimestamp();
             sidecars.Add(Sidecar(new(rclone, Local(BackupLayout.RcloneArguments))));
             if (settings.Restore is not null)
-                sidecars.Add(Sidecar(build.Command("redis-server", Local(BackupLayout.ServerArguments))));
+                sidecars.Add(Sidecar(build.Server(Local(BackupLayout.ServerArguments))));
             var agent = new ProcessStartInfo(
                 "dotnet", [$"{root}{PodLayout.AgentFolder}/{PodLayout.AgentProgram}", command]);
             foreach (var (name, value) in BackupLayout.Runtime)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Cluster;
 
@@ -12,7 +13,8 @@ internal sealed class MoveBench(SlotBenchOptions options, ServerBuild build, int
 {
     public async Task<Comparison> RunAsync(CancellationToken cancellationToken)
     {
-        string[] bestMode = build.Name == "valkey"
+        await build.InstallAsync(cancellationToken);
+        string[] bestMode = build.Name == TestServers.Valkey91
             ? ["--cluster-use-atomic-slot-migration"] : ["--cluster-pipeline", "1000"];
         var result = new Comparison([], []);
         for (var run = 0; run < options.Runs; run++)
@@ -21,7 +23,7 @@ internal sealed class MoveBench(SlotBenchOptions options, ServerBuild build, int
                 all => new ClusterStep(ClusterAction.Rebalance, ClusterStep.ShardsOf(all)).Command(options.Build),
                 cancellationToken));
             result.Theirs.Add(await MeasureAsync(
-                all => build.Command("redis-cli",
+                all => build.Cli(
                     ["--cluster", "rebalance", all[0].Endpoint, "--cluster-use-empty-masters", .. bestMode]),
                 cancellationToken));
             options.Say($"  ours: {result.Ours[^1]}; theirs: {result.Theirs[^1]}");

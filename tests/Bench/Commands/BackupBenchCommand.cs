@@ -42,18 +42,18 @@ internal static class BackupBenchCommand
         {
             keys.Option, bytes.Option, rounds.Option, import, shared.Server, CommonOptions.Json,
         };
-        command.SetAction((parsed, token) =>
+        command.SetAction(async (parsed, token) =>
         {
             var findings = new Findings();
             var (count, size, times) = (
                 keys.ReadWhole(parsed, findings) ?? 1_000_000, bytes.ReadWhole(parsed, findings) ?? 100,
                 rounds.ReadWhole(parsed, findings) ?? 3);
             findings.ThrowIfAny();
-            var bench = new BackupBench(shared.Build(parsed), count, size, token)
+            var bench = new BackupBench(await shared.GetBuildAsync(parsed, token), count, size, token)
             {
                 TimesImport = parsed.GetValue(import),
             };
-            return RunAsync(bench, times, new BenchOutput(console, parsed));
+            return await RunAsync(bench, times, new BenchOutput(console, parsed));
         });
         return command;
     }

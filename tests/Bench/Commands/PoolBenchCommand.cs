@@ -26,12 +26,12 @@ internal static class PoolBenchCommand
         {
             shards.Option, added.Option, keys.Option, shared.Server, shared.Load, CommonOptions.Json,
         };
-        command.SetAction((parsed, token) =>
+        command.SetAction(async (parsed, token) =>
         {
             var findings = new Findings();
             var options = new RingBenchOptions
             {
-                Build = shared.Build(parsed),
+                Build = await shared.GetBuildAsync(parsed, token),
                 WithLoad = shared.WithLoad(parsed),
                 WithoutLoad = shared.WithoutLoad(parsed),
             };
@@ -39,7 +39,7 @@ internal static class PoolBenchCommand
             var shardCount = shards.ReadWhole(parsed, findings) ?? DefaultShards;
             var addedCount = added.ReadWhole(parsed, findings) ?? DefaultAdded;
             findings.ThrowIfAny();
-            return RunAsync(options, shardCount, addedCount, new BenchOutput(console, parsed), token);
+            return await RunAsync(options, shardCount, addedCount, new BenchOutput(console, parsed), token);
         });
         return command;
     }

@@ -26,12 +26,12 @@ internal static class RingBenchCommand
             keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Load, rate.Option, idle.Option,
             CommonOptions.Json,
         };
-        command.SetAction((parsed, token) =>
+        command.SetAction(async (parsed, token) =>
         {
             var findings = new Findings();
             var options = new RingBenchOptions
             {
-                Build = shared.Build(parsed),
+                Build = await shared.GetBuildAsync(parsed, token),
                 WithLoad = shared.WithLoad(parsed),
                 WithoutLoad = shared.WithoutLoad(parsed),
             };
@@ -44,7 +44,7 @@ internal static class RingBenchCommand
                 IdleTime = idle.ReadDuration(parsed, findings) ?? options.IdleTime,
             };
             findings.ThrowIfAny();
-            return RunAsync(options, new BenchOutput(console, parsed), token);
+            return await RunAsync(options, new BenchOutput(console, parsed), token);
         });
         return command;
     }

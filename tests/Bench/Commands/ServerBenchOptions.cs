@@ -1,11 +1,14 @@
 using System.CommandLine;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Commands;
 
 /// <summary>What benches that move keys between servers let one choose.</summary>
 internal sealed class ServerBenchOptions
 {
-    private static readonly string[] s_builds = ["system", "8.0", "8.6", "valkey"];
+    private static readonly string[] s_builds =
+        [TestServers.System, .. TestServers.Pinned.Except([TestServers.Redis62])];
+
     private static readonly string[] s_loads = ["both", "on", "off"];
 
     /// <param name="servers">What is started, for the help text.</param>
@@ -13,7 +16,7 @@ internal sealed class ServerBenchOptions
     {
         Server = new Option<string>("--server")
         {
-            Description = $"{servers}: what is on the PATH, or one that infra/lab/servers.sh has.",
+            Description = $"{servers}: what is on the PATH, or a version that micromamba installs.",
             DefaultValueFactory = _ => s_builds[0],
         };
         Server.AcceptOnlyFromAmong(s_builds);
@@ -28,7 +31,13 @@ internal sealed class ServerBenchOptions
         DefaultValueFactory = _ => s_loads[0],
     };
 
-    public ServerBuild Build(ParseResult parsed) => ServerBuild.Named(parsed.GetRequiredValue(Server));
+    /// <summary>Installs the chosen build if necessary.</summary>
+    public async Task<ServerBuild> GetBuildAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var build = new ServerBuild(parsed.GetRequiredValue(Server));
+        await build.InstallAsync(cancellationToken);
+        return build;
+    }
 
     public bool WithLoad(ParseResult parsed) => parsed.GetValue(Load) != "off";
 

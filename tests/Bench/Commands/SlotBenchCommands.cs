@@ -3,6 +3,7 @@ using RedisInfra.Bench.Cluster;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Options;
 using RedisInfra.Components;
+using RedisInfra.Tests;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -10,13 +11,14 @@ namespace RedisInfra.Bench.Commands;
 /// <summary><c>redisinfra bench rebalance</c> and <c>bench size</c>.</summary>
 internal sealed class SlotBenchCommands(IAnsiConsole console)
 {
-    private static readonly ServerBuild s_valkey = ServerBuild.Named("valkey");
+    private static readonly ServerBuild s_valkey = new(TestServers.Valkey91);
+    private static readonly ServerBuild s_redis8 = new(TestServers.Redis88);
 
     private static readonly Work[] s_works =
     [
         new("valkey-4", "Valkey 9, 3 to 4", all => new MoveBench(all, s_valkey, 3, 4).RunAsync),
         new("valkey-32", "Valkey 9, 24 to 32", all => new MoveBench(all, s_valkey, 24, 32).RunAsync),
-        new("redis8-4", "Redis 8, 3 to 4", all => new MoveBench(all, Redis8, 3, 4).RunAsync),
+        new("redis8-4", "Redis 8, 3 to 4", all => new MoveBench(all, s_redis8, 3, 4).RunAsync),
         new("redis-4", "Redis 7, 3 to 4", all => new MoveBench(all, ServerBuild.System, 3, 4).RunAsync),
         new("redis-32", "Redis 7, 24 to 32", all => new MoveBench(all, ServerBuild.System, 24, 32).RunAsync),
         new("up-8", "up, Redis 8, 50 ms / 0 ms", all => new DistanceBench(all, Images.Redis).RunAsync),
@@ -32,11 +34,6 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
         Description = "Measure the Bench.dll in this folder, such as an earlier version. Not for the rows of up.",
     };
 
-    /// <summary>The default version where micromamba has installed it, and else the newest one of Debian.</summary>
-    private static ServerBuild Redis8 => ServerBuild.Named("redis-8.8.0") is { CanRun: true } build
-        ? build
-        : ServerBuild.Named("8.6");
-
     public Command Rebalance()
     {
         var only = new Option<string[]>("--only") { Description = "Only these rows. The rows of up need the lab." };
@@ -48,7 +45,6 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
         string[] columns = ["ours / theirs", "time, s", "p99, ms", "longest wait, ms"];
         command.SetAction((parsed, token) => ShowAsync(parsed, columns, async (options, table) =>
         {
-            await LabScripts.RunAsync("servers.sh", ["get"], console.WriteLine, token);
             var ids = parsed.GetValue(only) ?? [];
             foreach (var work in s_works.Where(work => ids is [] || ids.Contains(work.Id)))
             {

@@ -26,7 +26,7 @@ internal static class TakeoverBenchCommand
             var count = keys.ReadWhole(parsed, findings) ?? 1_000_000;
             findings.ThrowIfAny();
             await (parsed.GetValue(copy) is [var source, var target] ? TakeoverBench.CopyAsync(source, target, token)
-                : RunAsync(console, new(shared.Build(parsed), token), count));
+                : RunAsync(console, new(await shared.GetBuildAsync(parsed, token), token), count));
             return ExitCodes.Done;
         });
         return command;

@@ -27,7 +27,7 @@ internal sealed class TakeoverBench(ServerBuild build, CancellationToken token)
         await using var old = await LoopbackServers.StartSinglesAsync(build, 1, token);
         await using var cluster = await LoopbackServers.StartAsync(build, Shards, replicas: 0, token);
         await MeasuredProcess.SucceedAsync(
-            build.Command("redis-cli", ["--cluster", "create", .. cluster.Endpoints, "--cluster-yes"]), token);
+            build.Cli(["--cluster", "create", .. cluster.Endpoints, "--cluster-yes"]), token);
         var (source, data) = (old.Members[0], new KeyLoader(nodes, keys, ValueBytes) { IsRandom = true });
         await data.LoadAsync([(source, SlotSet.All)], token);
         var before = await P99Async(nodes, source, Task.Delay(TimeSpan.FromSeconds(3), token));
@@ -36,7 +36,7 @@ internal sealed class TakeoverBench(ServerBuild build, CancellationToken token)
         var running = MeasuredProcess.SucceedAsync(
             isOurs
                 ? new(DotNet.Program, [$"{AppContext.BaseDirectory}Bench.dll", "bench", "takeover", "--copy", from, to])
-                : build.Command("redis-cli", ["--cluster", "import", to, "--cluster-from", from, "--cluster-copy"]),
+                : build.Cli(["--cluster", "import", to, "--cluster-from", from, "--cluster-copy"]),
             token);
         var during = await P99Async(nodes, source, running);
         var run = await running;

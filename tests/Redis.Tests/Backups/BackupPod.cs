@@ -24,7 +24,7 @@ internal sealed class BackupPod : IAsyncDisposable
     public BackupPod(
         BackupTopology topology, IReadOnlyList<BackupServer> servers, string version, CancellationToken token)
     {
-        (_pod, _token) = (new(version == TestServers.System ? null : version), token);
+        (_pod, _token) = (new(version), token);
         Settings = new("shop/orders", topology, servers, "redis:8", Folder, new(Last: 100))
         {
             Timeout = TimeSpan.FromSeconds(30),
@@ -174,13 +174,13 @@ internal sealed class BackupPod : IAsyncDisposable
         if (test is not null)
         {
             var arguments = BackupLayout.TestServerArguments(test.Port, Settings.Topology);
-            Launch(_pod.ServerProgram, [.. arguments, "--logfile", "/dev/null", .. TestServerArguments, .. Modules]);
+            LaunchServer([.. arguments, "--logfile", "/dev/null", .. TestServerArguments, .. Modules]);
         }
 
         var prefix = ObeysPermissions && System.Environment.IsPrivilegedProcess ? WithoutRootAccess : "";
         Launch(prefix + await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
         if (command.Contains("restore", StringComparison.Ordinal))
-            Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, .. Modules]);
+            LaunchServer([.. BackupLayout.ServerArguments, .. Modules]);
         _containers.Add(_pod.LaunchAgent(command));
         return _containers[^1];
     }
@@ -210,6 +210,12 @@ internal sealed class BackupPod : IAsyncDisposable
         .. new[] { SystemUser.Backup, SystemUser.Restore }.Select(user => (user.Task, AccessFiles.PasswordOf(user))),
         .. tlsFiles,
     ]);
+
+    private void LaunchServer(IEnumerable<string> arguments)
+    {
+        var server = _pod.Build.Server(arguments);
+        Launch(server.FileName, server.ArgumentList);
+    }
 
     private void Launch(string program, IEnumerable<string> arguments) => _containers.Add(_pod.Launch(
         $"{program} " + string.Join(' ', arguments.Select(argument => $"'{argument}'"))

@@ -60,15 +60,15 @@ public sealed class CutTests : BackupTest
     [PinnedServersTheory]
     [Trait("Category", "Soak")]
     [InlineData(TestServers.System)]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public Task Backup_FiveTimesWhileSlotsMove_HasEveryKeyAtItsOwner(string version) =>
         Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(version, times: 5);
 
     [PinnedServersTheory]
     [InlineData(TestServers.System, 1)]
-    [InlineData("8.6", 1)]
-    [InlineData("valkey", 1)]
+    [InlineData(TestServers.Redis88, 1)]
+    [InlineData(TestServers.Valkey91, 1)]
     public async Task Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(string version, int times)
     {
         await using var cluster =

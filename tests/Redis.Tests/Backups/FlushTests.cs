@@ -20,14 +20,14 @@ namespace Redis.Tests.Backups;
 /// <summary>Agents keep the AOF from before a flush, and a Job brings its keys back.</summary>
 public sealed class FlushTests : BackupTest
 {
-    private const string Redis = "8.6";
-    private const string Valkey = "valkey-9.1.0";
+    private const string Redis = TestServers.Redis88;
+    private const string Valkey = TestServers.Valkey91;
 
     // Commands are separated by bars.
     private const string InTransaction = "MULTI|SET {b}:unseen 1|FLUSHALL|EXEC";
     private const string InScript = "EVAL redis.call('flushall') 0";
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Redis, "FLUSHALL")]
     [InlineData(Valkey, InScript)]
     [Trait("Category", "Default")]
@@ -42,7 +42,7 @@ public sealed class FlushTests : BackupTest
         await AssertRestoredAsync(pod);
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Redis, InScript)]
     [InlineData(Valkey, InTransaction)]
     public async Task SentinelSet_IsFlushedAndLosesItsMaster_GetsItsKeysBackFromAReplica(string version, string flush)
@@ -60,7 +60,7 @@ public sealed class FlushTests : BackupTest
         await AssertRestoredAsync(successor);
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Redis, InTransaction)]
     [InlineData(Valkey, "FLUSHDB ASYNC")]
     public async Task Cluster_IsFlushedAndTheSlotMoves_TheKeysArriveAtItsNewOwner(string version, string flush)
@@ -88,7 +88,7 @@ public sealed class FlushTests : BackupTest
         Assert.Equal("99", await cluster.CountKeysAsync(1));
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Redis, "FLUSHDB")]
     [InlineData(Valkey, "FLUSHALL")]
     public async Task Pool_AShardIsFlushedAndRestarted_GetsItsKeysBack(string version, string flush)
@@ -121,7 +121,7 @@ public sealed class FlushTests : BackupTest
         Assert.Equal("1", await SendAsync(pod, "SELECT 2|GET later"));
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Redis)]
     [InlineData(Valkey)]
     public async Task FlushOfManyKeys_WhoseClientDoesNotWaitForTheReply_IsKept(string version)
@@ -228,7 +228,7 @@ public sealed class FlushTests : BackupTest
 
     private async Task<LocalPod> StartAsync(string version)
     {
-        var pod = new LocalPod(version == TestServers.System ? null : version);
+        var pod = new LocalPod(version);
         await pod.StartAsync(new(), Token);
         await UntilFollowedAsync(pod);
         return pod;

@@ -17,12 +17,12 @@ namespace Redis.Tests.Backups;
 public sealed class FullCacheTests : BackupTest
 {
     private const long MaxMemory = 12 << 20;
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(TestServers.System, BackupTopology.Standalone, 1, 0, "noeviction")]
     [InlineData(Valkey, BackupTopology.Sentinel, 1, 1, "allkeys-lru")]
-    [InlineData("8.6", BackupTopology.Cluster, 3, 0, "volatile-lru")]
+    [InlineData(TestServers.Redis86, BackupTopology.Cluster, 3, 0, "volatile-lru")]
     [InlineData(TestServers.System, BackupTopology.Cluster, 3, 0, "allkeys-lfu")]
     [InlineData(TestServers.System, BackupTopology.Twemproxy, 1, 0, "allkeys-random")]
     public async Task FullServers_PassTheTestAndThePreview_AndGetAllKeysBack(

@@ -29,8 +29,10 @@ public sealed class LargeKeyRestoreTests : BackupTest
     [InlineData(BackupTopology.Twemproxy, 2, 0)]
     public async Task VectorSetAboveMaxmemoryClients_IsRestored(BackupTopology topology, int shards, int replicas)
     {
-        await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, "8.6");
-        await using var desired = await BackedUpServers.StartAsync(topology, shards, replicas, Token, "8.6");
+        await using var old =
+            await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, TestServers.Redis88);
+        await using var desired =
+            await BackedUpServers.StartAsync(topology, shards, replicas, Token, TestServers.Redis88);
         await using var pod = new BackupPod(old, Token);
         await old.SendAsync(0, "DEBUG POPULATE 100");
         await old.SendAsync(0, "VADD vectors VALUES 2 1 2 one");

@@ -9,15 +9,15 @@ namespace Redis.Tests.Backups;
 /// <summary>A file that a server loads is restored. For any other file, the refusal says what is wrong.</summary>
 public sealed class PlainFileTests : BackupTest
 {
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
 
     // The opcodes and types of rdb.h.
     private const byte ExpiresInSeconds = 0xFD, SelectDatabase = 0xFE, End = 0xFF;
     private const byte StringType = 0, ListType = 1, SortedSetType = 3, ModuleType = 7, ZipmapType = 9;
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(TestServers.System)]
-    [InlineData("8.6")]
+    [InlineData(TestServers.Redis88)]
     [InlineData(Valkey)]
     public async Task FormatsWithoutAChecksum_AreRestored(string version)
     {
@@ -79,9 +79,9 @@ public sealed class PlainFileTests : BackupTest
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(TestServers.System)]
-    [InlineData("8.6")]
+    [InlineData(TestServers.Redis88)]
     [InlineData(Valkey)]
     public async Task FileDoesNotLoad_TheRefusalSaysWhy_AndNothingIsWritten(string version)
     {

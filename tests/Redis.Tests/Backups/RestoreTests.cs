@@ -13,19 +13,19 @@ namespace Redis.Tests.Backups;
 /// <summary>A restore gives the same contents in any shape, or refuses before it writes.</summary>
 public sealed class RestoreTests : BackupTest
 {
-    private const string Valkey = "valkey-9.1.0", Oldest = TestServers.System;
+    private const string Valkey = TestServers.Valkey91, Oldest = TestServers.System;
 
     /// <summary>With so little memory, the large keys of the sample are rebuilt by commands.</summary>
     private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [Trait("Category", "Default")]
     [InlineData(Oldest, BackupTopology.Cluster, 3, Oldest, false, false)]
-    [InlineData("8.6", BackupTopology.Cluster, 5, "8.6", true, true)]
-    [InlineData(Oldest, BackupTopology.Sentinel, 1, "8.6", false, false)]
-    [InlineData("8.6", BackupTopology.Twemproxy, 4, Oldest, false, true)]
-    [InlineData("8.6", BackupTopology.Cluster, 3, Valkey, false, false)]
-    [InlineData(Valkey, BackupTopology.Standalone, 1, "8.0", false, false)]
+    [InlineData(TestServers.Redis88, BackupTopology.Cluster, 5, TestServers.Redis88, true, true)]
+    [InlineData(Oldest, BackupTopology.Sentinel, 1, TestServers.Redis88, false, false)]
+    [InlineData(TestServers.Redis88, BackupTopology.Twemproxy, 4, Oldest, false, true)]
+    [InlineData(TestServers.Redis88, BackupTopology.Cluster, 3, Valkey, false, false)]
+    [InlineData(Valkey, BackupTopology.Standalone, 1, TestServers.Redis74, false, false)]
     public async Task ThreeShards_IntoAnyShapeAndVersion_HaveEqualContents(
         string from, BackupTopology topology, int shards, string to, bool inPieces, bool isEncrypted)
     {
@@ -79,8 +79,8 @@ public sealed class RestoreTests : BackupTest
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
     }
 
-    [PinnedServersTheory(Valkey)]
-    [InlineData("8.6")]
+    [PinnedServersTheory]
+    [InlineData(TestServers.Redis88)]
     public async Task WhatDoesNotFit_IsRefusedAllAtOnce_AndNothingIsWritten(string version)
     {
         await using var old = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token, version);
@@ -106,9 +106,9 @@ public sealed class RestoreTests : BackupTest
         Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(desired)));
     }
 
-    [PinnedServersTheory(Valkey)]
-    [InlineData("8.6", "8.0")]
-    [InlineData("8.6", Valkey)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.Redis88, TestServers.Redis86)]
+    [InlineData(TestServers.Redis88, Valkey)]
     [InlineData(Valkey, Valkey)]
     public async Task KeysAndFieldsThatHaveExpiredSinceTheBackup_AreLeftOut(string from, string to)
     {
@@ -117,7 +117,7 @@ public sealed class RestoreTests : BackupTest
         await using var pod = new BackupPod(old, Token);
         string[] lines =
             ["SET key v EX 5", "HSETEX gone EX 5 FIELDS 1 a b", "HSETEX half EX 5 FIELDS 1 a b", "HSET half c d"];
-        foreach (var line in to == "8.0" ? [.. lines, "VADD vectors VALUES 2 1 2 one"] : lines)
+        foreach (var line in to == TestServers.Redis86 ? [.. lines, "VADD vectors VALUES 2 1 2 one"] : lines)
             await old.SendAsync(0, line);
         await pod.BackUpAsync();
         await old.UntilAsync(0, info => info.ExpiringKeyCount + info.ExpiringHashCount == 0);

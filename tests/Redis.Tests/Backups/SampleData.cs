@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Redis.Tests.Harness;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Backups;

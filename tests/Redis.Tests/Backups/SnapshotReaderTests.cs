@@ -12,13 +12,14 @@ namespace Redis.Tests.Backups;
 /// </summary>
 public sealed class SnapshotReaderTests : BackupTest
 {
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(TestServers.System, BackupTopology.Standalone, "allkeys-lru")]
     [InlineData(TestServers.Redis62, BackupTopology.Standalone, "allkeys-lfu")]
-    [InlineData("8.0", BackupTopology.Standalone, "noeviction")]
-    [InlineData("8.6", BackupTopology.Cluster, "noeviction")]
+    [InlineData(TestServers.Redis74, BackupTopology.Standalone, "noeviction")]
+    [InlineData(TestServers.Redis86, BackupTopology.Standalone, "noeviction")]
+    [InlineData(TestServers.Redis88, BackupTopology.Cluster, "noeviction")]
     [InlineData(Valkey, BackupTopology.Cluster, "noeviction")]
     public async Task EachKey_HasItsTypeAndExpiry_AndAValueThatRestoreAccepts(
         string version, BackupTopology topology, string policy)

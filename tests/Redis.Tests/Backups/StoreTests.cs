@@ -58,10 +58,10 @@ public sealed class StoreTests : BackupTest
         await pod.FailsAsync(RestoreCommand, "RI7082 .*restore.scratchSize");
     }
 
-    [PinnedServersTheory("valkey-9.1.0")]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey-9.1.0")]
+    [PinnedServersTheory]
+    [InlineData(TestServers.Redis86)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task Test_KeysAndFieldsHaveExpiredSinceTheBackup_Passes(string version)
     {
         await using var servers = await BackedUpServers.StartAsync(BackupTopology.Cluster, 3, 1, Token, version);

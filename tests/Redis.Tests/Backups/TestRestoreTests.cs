@@ -11,7 +11,7 @@ namespace Redis.Tests.Backups;
 /// <summary>A test restore fails if a real one would, and only records what it knows about the backup.</summary>
 public sealed class TestRestoreTests : BackupTest
 {
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
 
     [Theory]
     [Trait("Category", "Soak")]
@@ -21,9 +21,9 @@ public sealed class TestRestoreTests : BackupTest
     public Task DamagedValue_InOtherTopologies(BackupTopology topology) =>
         DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(topology, TestServers.System);
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(BackupTopology.Standalone, TestServers.System)]
-    [InlineData(BackupTopology.Standalone, "8.6")]
+    [InlineData(BackupTopology.Standalone, TestServers.Redis88)]
     [InlineData(BackupTopology.Standalone, Valkey)]
     public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(
         BackupTopology topology, string version)

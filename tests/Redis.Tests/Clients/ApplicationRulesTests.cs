@@ -26,8 +26,8 @@ public sealed class ApplicationRulesTests
 
     [PinnedServersTheory]
     [InlineData(null)]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task Default_AllowsWhatLibrariesSend_AndNoAdministration(string? version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
@@ -49,8 +49,8 @@ public sealed class ApplicationRulesTests
     /// shows its new commands. UPDATE_SNAPSHOTS=1 writes the files.
     /// </summary>
     [PinnedServersTheory]
-    [InlineData("redis-8.8.0", "redis")]
-    [InlineData("valkey-9.1.0", "valkey")]
+    [InlineData(TestServers.Redis88, "redis")]
+    [InlineData(TestServers.Valkey91, "valkey")]
     public async Task Default_DeniesTheKnownCommands(string version, string engine)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));

@@ -9,9 +9,9 @@ namespace Redis.Tests.Cluster;
 public sealed class NewerServersTests
 {
     [PinnedServersTheory]
-    [InlineData("8.0", "8.")]
-    [InlineData("8.6", "8.")]
-    [InlineData("valkey", "valkey ")]
+    [InlineData(TestServers.Redis74, "7.4.")]
+    [InlineData(TestServers.Redis88, "8.8.")]
+    [InlineData(TestServers.Valkey91, "valkey 9.1.")]
     public async Task Six_FormedAdoptedVerifiedAndServedThroughTheTunnel(string version, string reported)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(180));

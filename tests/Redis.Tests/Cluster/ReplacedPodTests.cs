@@ -17,8 +17,8 @@ public sealed class ReplacedPodTests
         ReplaceAsync(new(isPersistent ? RedisPersistence.Both() : RedisPersistence.None, isExternal));
 
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public Task Pods_OfNewerServersReplaced_KeepEveryKey(string version) =>
         ReplaceAsync(new(RedisPersistence.Both(), version: version));
 

@@ -61,8 +61,7 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     /// <summary>What both processes have printed.</summary>
     public string Log => File.Exists(PathOf("/log")) ? File.ReadAllText(PathOf("/log")) : "";
 
-    public string ServerProgram =>
-        version is null ? "redis-server" : $"{TestServers.Script} run {version} redis-server";
+    public ServerBuild Build { get; } = new(version ?? TestServers.System);
 
     public string PathOf(string path) => _root + path;
 
@@ -180,10 +179,10 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
         End(Server);
         var loop = (Kind == ServerKind.Proxy ? NutcrackerConfig.Scripts : SentinelConfigs.SentinelScripts)["start.sh"]
             .Replace(PodLayout.RunFolder, PathOf(PodLayout.RunFolder));
-        File.WriteAllText(PathOf("/loop"), loop.Replace("\"$1\"", ServerProgram));
+        File.WriteAllText(PathOf("/loop"), loop.Replace("\"$1\"", Build.ServerProgram));
         WriteConfig();
         Server = Launch(Kind is ServerKind.Sentinel or ServerKind.Proxy
-            ? $"sh {PathOf("/loop")}" : $"{ServerProgram} {PathOf(PodLayout.Config)}");
+            ? $"sh {PathOf("/loop")}" : $"{Build.ServerProgram} {PathOf(PodLayout.Config)}");
     }
 
     public Task<bool> IsReadyAsync(CancellationToken cancellationToken) =>

@@ -1,9 +1,12 @@
 namespace Redis.Tests.Harness;
 
-/// <summary>A test with Redis 8 and Valkey 9; skipped, with the reason, where they aren't.</summary>
+/// <summary>A test that runs pinned versions of <see cref="TestServers"/>. Without them, it is skipped.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class PinnedServersTheoryAttribute : TheoryAttribute
 {
-    /// <param name="version">A version that only exists where micromamba does; null for the others.</param>
-    public PinnedServersTheoryAttribute(string? version = null) => Skip = TestServers.WhyNot(version);
+    public PinnedServersTheoryAttribute()
+    {
+        if (TestServers.Pinned.FirstOrDefault(version => !TestServers.IsInstalled(version)) is { } missing)
+            Skip = $"{missing} isn't installed. With micromamba on the PATH, ./redisinfra test main installs it.";
+    }
 }

@@ -9,16 +9,16 @@ public sealed class RedisServer : IDisposable
     /// <summary>The test runner only shows the first lines of a failure.</summary>
     private const int QuotedLogLines = 16;
 
-    private readonly string _program;
+    private readonly ServerBuild _build;
     private readonly string[] _arguments;
     private readonly Lock _lock = new();
     private Process _process;
     private bool _isKilled;
     private bool _isKeptRunning;
 
-    private RedisServer(string program, string folder, int port, string[] arguments)
+    private RedisServer(ServerBuild build, string folder, int port, string[] arguments)
     {
-        (_program, Folder, Port, _arguments) = (program, folder, port, arguments);
+        (_build, Folder, Port, _arguments) = (build, folder, port, arguments);
         _process = Launch();
     }
 
@@ -33,9 +33,7 @@ public sealed class RedisServer : IDisposable
     public static RedisServer Start(string version, string folder, int port, params string[] arguments)
     {
         Directory.CreateDirectory(folder);
-        return version == TestServers.System
-            ? new RedisServer(FindOnPath("redis-server"), folder, port, arguments)
-            : new RedisServer(TestServers.Script, folder, port, ["run", version, "redis-server", .. arguments]);
+        return new RedisServer(new ServerBuild(version), folder, port, arguments);
     }
 
     public static string FindOnPath(string program)
@@ -169,9 +167,8 @@ public sealed class RedisServer : IDisposable
 
     private Process Launch(params string[] more)
     {
-        var start = new ProcessStartInfo(_program) { WorkingDirectory = Folder };
-        foreach (var argument in _arguments.Concat(more))
-            start.ArgumentList.Add(argument);
+        var start = _build.Server([.. _arguments, .. more]);
+        start.WorkingDirectory = Folder;
         return Process.Start(start)!;
     }
 }

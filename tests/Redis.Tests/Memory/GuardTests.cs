@@ -10,7 +10,7 @@ namespace Redis.Tests.Memory;
 /// <summary>The memory guard of a single server.</summary>
 public sealed class GuardTests : IAsyncLifetime
 {
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
     private const string Slowed = "\"slow-writers\"";
 
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(150));
@@ -57,7 +57,7 @@ public sealed class GuardTests : IAsyncLifetime
     }
 
     /// <summary>The lab tests show that stalled subscribers are then disconnected.</summary>
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Valkey)]
     public async Task Replies_OfValkey_AreCopiedSoThatTheyCountForClients(string version)
     {
@@ -94,7 +94,7 @@ public sealed class GuardTests : IAsyncLifetime
         await server.UntilAsync(report => report.LacksDefragmentation);
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(Valkey)]
     public async Task Fragmentation_CloseToTheLimit_IsRemoved_AndIsNoDrift(string version)
     {

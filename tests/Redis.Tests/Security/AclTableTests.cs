@@ -11,8 +11,8 @@ namespace Redis.Tests.Security;
 public sealed class AclTableTests : IAsyncLifetime
 {
     private const int MaxColumns = 120;
-    private const string DefaultVersion = "redis-8.8.0";
-    private static readonly string[] s_versions = [TestServers.System, "8.0", "8.6", DefaultVersion, "valkey"];
+    private static readonly string[] s_versions =
+        [TestServers.System, .. TestServers.Pinned.Except([TestServers.Redis62])];
 
     /// <summary>Rules that depend on modules aren't here, because these servers have none.</summary>
     private static readonly string[] s_rules =
@@ -52,7 +52,7 @@ public sealed class AclTableTests : IAsyncLifetime
         _deadline.Dispose();
     }
 
-    [PinnedServersTheory(DefaultVersion)]
+    [PinnedServersTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Table_OfServersOrSentinels_HasTheWordsOfAllVersions(bool isOfSentinels)
@@ -65,7 +65,7 @@ public sealed class AclTableTests : IAsyncLifetime
             isOfSentinels ? AclTable.SentinelCommands : AclTable.Commands, "COMMAND", "LIST");
     }
 
-    [PinnedServersTheory(DefaultVersion)]
+    [PinnedServersTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Rules_OfEveryKind_AreAcceptedIfAnyVersionAcceptsThem(bool isOfSentinels)

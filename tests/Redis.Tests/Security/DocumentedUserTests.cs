@@ -1,4 +1,5 @@
 using Redis.Tests.Harness;
+using RedisInfra.Cli.Common;
 using RedisInfra.Components;
 using StackExchange.Redis;
 
@@ -15,7 +16,7 @@ public sealed class DocumentedUserTests : IDisposable
     public async Task ExampleUser_ConnectsAndWrites_ButCanNotUseLua()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        var page = Path.Combine(Path.GetDirectoryName(TestServers.Script)!, "../../docs/how-to/secure.md");
+        var page = Path.Combine(Repository.Root, "docs/how-to/secure.md");
         var rules = File.ReadLines(page).Single(line => line.Contains("name: app, rules:")).Split('"')[1];
         var port = FreePorts.Next();
         await File.WriteAllTextAsync(

@@ -14,7 +14,7 @@ public sealed class KindSwitchoverTests : SetTest
 
     [PinnedServersTheory]
     [InlineData(null)]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Valkey91)]
     public async Task Switchover_ClientsReconnectAtOnce_GetNoErrorReplyAndNoWriteIsLostOrDoubled(string? version)
     {
         await Set.DisposeAsync();

@@ -225,8 +225,8 @@ public sealed class MemberTests : SetTest
     }
 
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task NewerServers_IgnoreApplications_AndSwitchOver(string version)
     {
         await Set.DisposeAsync();

@@ -16,14 +16,14 @@ namespace Redis.Tests.Servers;
 /// </summary>
 public sealed class DirectiveSweepTests
 {
-    private const string Redis8 = "redis-8.8.0", Valkey = "valkey-9.1.0";
+    private const string Redis8 = TestServers.Redis88, Valkey = TestServers.Valkey91;
 
     private static readonly string[] s_secondRound = ["repl-diskless-sync", "cluster-replica-no-failover", "loglevel"];
 
     public static TheoryData<string, int> Rounds =>
         new() { { Redis8, 1 }, { Redis8, 2 }, { Valkey, 1 }, { Valkey, 2 } };
 
-    [PinnedServersTheory(Valkey), MemberData(nameof(Rounds))]
+    [PinnedServersTheory, MemberData(nameof(Rounds))]
     public async Task SentinelSet_DirectivesAreSetAndRemoved_KeepsAllKeys(string version, int round)
     {
         await using var set = new SetServers(version);
@@ -40,7 +40,7 @@ public sealed class DirectiveSweepTests
         await SweepAsync(shard, DirectivesOf(version, round, BackupTopology.Sentinel));
     }
 
-    [PinnedServersTheory(Valkey), MemberData(nameof(Rounds))]
+    [PinnedServersTheory, MemberData(nameof(Rounds))]
     public async Task Cluster_DirectivesAreSetAndRemoved_KeepsAllKeys(string version, int round)
     {
         const int NodeTimeoutSeconds = 5;
@@ -73,7 +73,7 @@ public sealed class DirectiveSweepTests
     }
 
     /// <summary>A test pod has neither replicas nor a cluster, which must not make it refuse a directive.</summary>
-    [PinnedServersTheory(Valkey), InlineData(Redis8), InlineData(Valkey)]
+    [PinnedServersTheory, InlineData(Redis8), InlineData(Valkey)]
     public async Task TestPod_WithAllDirectivesOfACluster_BecomesReady(string version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));

@@ -14,9 +14,9 @@ public sealed class FunctionsCopyTests
     private const string Two = "#!lua name=two\nredis.register_function('two', function() return 2 end)";
 
     [PinnedServersTheory]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis74)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task FormAsync_FunctionsAtANewerServer_OlderOnesGetThem(string version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(120));

@@ -13,9 +13,9 @@ public sealed class FunctionsDigestTests
     private const string OtherTwo = "#!lua name=two\nredis.register_function('two', function() return 22 end)";
 
     [PinnedServersTheory]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis74)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task ObserveAsync_TheSameFunctionsAtTwoVersions_LookTheSame(string version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));

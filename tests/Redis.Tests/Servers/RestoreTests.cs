@@ -38,9 +38,9 @@ public sealed class RestoreTests : IDisposable
 
     public static TheoryData<string, string, string> NewerChanges => new()
     {
-        { "8.0", "rdb", "aof" }, { "8.0", "both", "rdb" },
-        { "8.6", "rdb", "aof" }, { "8.6", "both", "rdb" },
-        { "valkey", "rdb", "aof" }, { "valkey", "both", "rdb" },
+        { TestServers.Redis74, "rdb", "aof" }, { TestServers.Redis74, "both", "rdb" },
+        { TestServers.Redis88, "rdb", "aof" }, { TestServers.Redis88, "both", "rdb" },
+        { TestServers.Valkey91, "rdb", "aof" }, { TestServers.Valkey91, "both", "rdb" },
     };
 
     public void Dispose() => _deadline.Dispose();
@@ -243,7 +243,7 @@ public sealed class RestoreTests : IDisposable
 
     private async Task ChangeAsync(string version, string before, string after)
     {
-        await using var server = new LocalPod(version == TestServers.System ? null : version);
+        await using var server = new LocalPod(version);
         await server.StartAsync(s_all[before], _deadline.Token);
         var writes = new NumberedWrites(server);
         await writes.WriteAsync(200, _deadline.Token);

@@ -11,9 +11,9 @@ public sealed class StuckClientTests
 {
     private static readonly byte[] s_write = RespCommand.Create("SET", "key", new string('x', 1000)).Encoded.ToArray();
 
-    [PinnedServersTheory("valkey-9.1.0")]
-    [InlineData("valkey-9.1.0", true)]
-    [InlineData("valkey", false)]
+    [PinnedServersTheory]
+    [InlineData(TestServers.Valkey91, true)]
+    [InlineData(TestServers.Redis88, false)]
     public async Task Pause_HoldsALargePipelineBack_ItsClientDoesNotHang_AndOthersStay(string version, bool hasBug)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(90));

@@ -20,14 +20,14 @@ public sealed class ClientPreviewTests : TakeoverFixture
 {
     private static readonly IPAddress s_application = IPAddress.Parse("127.0.0.9");
 
-    [PinnedServersTheory(TestServers.Redis62)]
+    [PinnedServersTheory]
     [InlineData(TestServers.Redis62)]
     [InlineData(TestServers.System)]
-    [InlineData("8.6")]
+    [InlineData(TestServers.Redis88)]
     public async Task Plan_WithoutAPassword_IgnoresRehearsalsAndHandshakes_ButNamesAnAdminClient(string version)
     {
         await using var old = await StartAsync(BackupTopology.Standalone, version);
-        await using var desired = await StartAsync(BackupTopology.Standalone, "8.6");
+        await using var desired = await StartAsync(BackupTopology.Standalone, TestServers.Redis88);
         using var scene = new TakeoverScene(old, desired, Token);
         scene.Request = scene.Request with { Rehearse = true, AllowClientChanges = false };
         scene.Request.Target.Permissions = PermissionsOf("default", "+@all -@admin +role");

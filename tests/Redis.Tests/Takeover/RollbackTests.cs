@@ -14,7 +14,7 @@ namespace Redis.Tests.Takeover;
 /// <summary>A rollback ends with the source as it was before the switch, or leaves the target as it is.</summary>
 public sealed class RollbackTests : TakeoverFixture
 {
-    private const string Valkey = "valkey-9.1.0";
+    private const string Valkey = TestServers.Valkey91;
 
     [Fact]
     [Trait("Category", "Default")]
@@ -40,10 +40,10 @@ public sealed class RollbackTests : TakeoverFixture
         Assert.StartsWith("RI8037", await scene.RefusalAsync());
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(TestServers.System, true)]
-    [InlineData("8.6", false)]
-    [InlineData("8.6", true)]
+    [InlineData(TestServers.Redis88, false)]
+    [InlineData(TestServers.Redis88, true)]
     [InlineData(Valkey, true)]
     public async Task OldCluster_ServesItsKeysAgain_AndItsReplicasHaveThem(string version, bool restarts)
     {

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
-using Redis.Tests.Harness;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Model.Takeover.Sources;

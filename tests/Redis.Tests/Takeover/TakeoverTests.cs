@@ -9,13 +9,13 @@ namespace Redis.Tests.Takeover;
 /// <summary>A takeover ends with all keys and one writable side, or leaves the source as it was.</summary>
 public sealed class TakeoverTests : TakeoverFixture
 {
-    private const string Valkey = "valkey-9.1.0", Oldest = TestServers.System;
+    private const string Valkey = TestServers.Valkey91, Oldest = TestServers.System;
 
-    [PinnedServersTheory(Valkey)]
-    [InlineData(Oldest, BackupTopology.Standalone, "8.6", BackupTopology.Cluster, false)]
-    [InlineData("8.6", BackupTopology.Cluster, Oldest, BackupTopology.Standalone, false)]
-    [InlineData("8.6", BackupTopology.Cluster, Valkey, BackupTopology.Twemproxy, true)]
-    [InlineData(Valkey, BackupTopology.Cluster, "8.0", BackupTopology.Cluster, true)]
+    [PinnedServersTheory]
+    [InlineData(Oldest, BackupTopology.Standalone, TestServers.Redis88, BackupTopology.Cluster, false)]
+    [InlineData(TestServers.Redis88, BackupTopology.Cluster, Oldest, BackupTopology.Standalone, false)]
+    [InlineData(TestServers.Redis88, BackupTopology.Cluster, Valkey, BackupTopology.Twemproxy, true)]
+    [InlineData(Valkey, BackupTopology.Cluster, TestServers.Redis74, BackupTopology.Cluster, true)]
     public async Task AnyShapeAndVersion_AfterARehearsal_HasEqualContents(
         string from, BackupTopology shape, string to, BackupTopology topology, bool inPieces)
     {
@@ -40,12 +40,12 @@ public sealed class TakeoverTests : TakeoverFixture
         Assert.Null((await scene.Run.ReadProgressAsync(Token)).Work);
     }
 
-    [PinnedServersTheory(Valkey)]
+    [PinnedServersTheory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task KeyOfATypeThatTheEngineLacks_IsRefusedBeforeTheFence_AlsoIfNoSampleHasIt(bool isSampled)
     {
-        await using var old = await StartAsync(BackupTopology.Standalone, "8.6");
+        await using var old = await StartAsync(BackupTopology.Standalone, TestServers.Redis88);
         await using var desired = await StartAsync(BackupTopology.Standalone, Valkey);
         using var scene = new TakeoverScene(old, desired, Token);
         if (isSampled)
@@ -62,14 +62,14 @@ public sealed class TakeoverTests : TakeoverFixture
     }
 
     /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
-    [PinnedServersTheory(TestServers.Redis62)]
+    [PinnedServersTheory]
     [InlineData(BackupTopology.Standalone, BackupTopology.Cluster)]
     [InlineData(BackupTopology.Cluster, BackupTopology.Standalone)]
     public async Task Redis6_UnderLoad_HasEqualContents(BackupTopology shape, BackupTopology topology)
     {
         await using var old = await StartAsync(shape, TestServers.Redis62);
         await using var twin = await StartAsync(BackupTopology.Standalone);
-        await using var desired = await StartAsync(topology, "8.6");
+        await using var desired = await StartAsync(topology, TestServers.Redis88);
         using var scene = new TakeoverScene(old, desired, Token);
         await Task.WhenAll(SampleData.FillAsync(old), SampleData.FillAsync(twin));
         await twin.SendAsync(0, "FUNCTION FLUSH");

@@ -9,7 +9,7 @@ namespace Redis.Tests.Top;
 
 public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
 {
-    private const string Newest = "redis-8.8.0";
+    private const string Newest = TestServers.Redis88;
     private const string ManyKeys = "for i = 1, 5000 do redis.call('SET', '{many}' .. i, 'x') end";
 
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(2));
@@ -29,11 +29,10 @@ public sealed class UsageReaderTests : IAsyncLifetime, IDisposable
 
     [PinnedServersTheory]
     [InlineData(TestServers.System, false)]
-    [InlineData("8.0", false)]
-    [InlineData("8.6", true)]
+    [InlineData(TestServers.Redis74, false)]
+    [InlineData(TestServers.Redis86, true)]
     [InlineData(Newest, true)]
-    [InlineData("valkey", false)]
-    [InlineData("valkey-9.1.0", false)]
+    [InlineData(TestServers.Valkey91, false)]
     public async Task ReadAsync_KeysInTwoDatabases_FindsTheLargestWithoutTouchingThem(string version, bool hasHotKeys)
     {
         await StartAsync(version);

@@ -1,5 +1,3 @@
-using Redis.Tests.Harness;
-
 namespace Redis.Tests.Twemproxy;
 
 /// <summary>What kind of servers stand behind a proxy.</summary>

@@ -36,9 +36,9 @@ public sealed class RingMatrixTests : RingScene
     }
 
     [PinnedServersTheory]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis74)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     [Trait("Category", "Soak")]
     public async Task RunAsync_NewerServers_LosesNothing(string version)
     {

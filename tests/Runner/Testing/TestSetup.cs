@@ -76,6 +76,8 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
 
         if (!plan.IsQuick && (plan.Has(Suite.Redis) || usesLab))
             await InstallMoreServersAsync(cancellationToken);
+        if (!plan.IsQuick && plan.Has(Suite.Redis))
+            await InstallPinnedServersAsync(cancellationToken);
         if (!plan.IsQuick && usesLab)
             await TryPutOnPathAsync(TestTools.Prometheus, cancellationToken);
         if (plan.Has(Suite.Redis) && await TryPutOnPathAsync(TestTools.Redis, cancellationToken) is { } reason)
@@ -103,7 +105,7 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
         }
     }
 
-    /// <summary>What only the longer runs need: rclone, and Debian's proxies, module and other versions.</summary>
+    /// <summary>What only the longer runs need: rclone, and Debian's Redis, proxies and module.</summary>
     private async Task InstallMoreServersAsync(CancellationToken cancellationToken)
     {
         await TryPutOnPathAsync(Rclone.Tool, cancellationToken);
@@ -113,9 +115,17 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
                 == ExitCodes.Done;
         if (!hasPackages)
             console.WriteLine("Tests that need twemproxy, HAProxy or RediSearch fail unless you have installed these.");
+    }
 
-        // Without these versions, their tests skip themselves.
-        if (SearchPath.Has("apt-get"))
-            await LabScripts.RunAsync("servers.sh", ["get"], console.WriteLine, cancellationToken);
+    private async Task InstallPinnedServersAsync(CancellationToken cancellationToken)
+    {
+        foreach (var version in TestServers.Pinned)
+        {
+            if (await TestServers.TryInstallAsync(version, cancellationToken) is { } failure)
+            {
+                console.WriteLine($"{failure} The tests that compare versions will be skipped.");
+                return;
+            }
+        }
     }
 }

@@ -13,9 +13,9 @@ namespace Redis.Tests.Cluster.Migration;
 public sealed class AtomicTests(ITestOutputHelper output)
 {
     [PinnedServersTheory]
-    [InlineData("8.6", MigrationMethod.RedisImport)]
-    [InlineData("valkey", MigrationMethod.ValkeyMigrateSlots)]
-    [InlineData("8.0", MigrationMethod.Windows)]
+    [InlineData(TestServers.Redis88, MigrationMethod.RedisImport)]
+    [InlineData(TestServers.Valkey91, MigrationMethod.ValkeyMigrateSlots)]
+    [InlineData(TestServers.Redis74, MigrationMethod.Windows)]
     public async Task RunAsync_OutAndInUnderLoad_TheBestMethodLosesNothing(string version, MigrationMethod method)
     {
         await using var cluster = await MoveCluster.StartAsync(replicas: 1, version: version);
@@ -41,8 +41,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_WindowsAreAskedFor_WorkThereToo(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -57,8 +57,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_CancelledAndKilled_TheNextRunFinishes(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -96,7 +96,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     /// are lost as soon as it hears of that. The target is held back by the server's own switch for tests.
     /// </summary>
     [PinnedServersTheory]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_CancelledWhenTheSourceHasGivenItsWord_WaitsForTheEnd(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -154,7 +154,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
 
     /// <summary>Before that nothing is lost by giving up, and the server does it.</summary>
     [PinnedServersTheory]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_CancelledBeforeThat_TheServerGivesItUp(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -181,8 +181,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
 
     /// <summary>No server gets more tasks at a time than it accepts, whatever the plan.</summary>
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_SeveralSourcesAndDestinations_AreMatched(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -205,7 +205,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     public async Task RunAsync_TheServersTaskFails_SaysWhyAndUsesWindows(MigrationMethod? chosen)
     {
         const string Password = "correct-horse";
-        await using var cluster = await MoveCluster.StartAsync(version: "valkey",
+        await using var cluster = await MoveCluster.StartAsync(version: TestServers.Valkey91,
             access: new ClusterAccess { Password = Password }, extra: ["--requirepass", Password]);
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
@@ -230,7 +230,7 @@ public sealed class AtomicTests(ITestOutputHelper output)
     }
 
     [PinnedServersTheory]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_MigrationHangs_CancelsItAndUsesWindows(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -250,7 +250,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
     private static async Task<(bool IsLate, Exception? Failure)> MoveWhileTheDestinationHangsAsync(bool isLengthened)
     {
         const string Pause = "cluster-manual-failover-timeout";
-        await using var cluster = await MoveCluster.StartAsync(version: "valkey", extra: [$"--{Pause}", "500"]);
+        await using var cluster = await MoveCluster.StartAsync(
+            version: TestServers.Valkey91, extra: [$"--{Pause}", "500"]);
         await cluster.Keys.FillAsync(400);
         var nodes = cluster.Watch();
         await HoldTakeOverAsync(cluster, true);

@@ -18,10 +18,11 @@ public sealed class BalanceTests(ITestOutputHelper output)
     [PinnedServersTheory]
     [InlineData(TestServers.System, SlotBalance.Slots)]
     [InlineData(TestServers.System, SlotBalance.Bytes)]
-    [InlineData("8.0", SlotBalance.Bytes)]
-    [InlineData("8.6", SlotBalance.Slots)]
-    [InlineData("8.6", SlotBalance.Bytes)]
-    [InlineData("valkey", SlotBalance.Bytes)]
+    [InlineData(TestServers.Redis74, SlotBalance.Bytes)]
+    [InlineData(TestServers.Redis86, SlotBalance.Bytes)]
+    [InlineData(TestServers.Redis88, SlotBalance.Slots)]
+    [InlineData(TestServers.Redis88, SlotBalance.Bytes)]
+    [InlineData(TestServers.Valkey91, SlotBalance.Bytes)]
     public async Task RunAsync_TagsAndZipfSizesOutAndIn_EvensTheFillAsPlanned(string version, SlotBalance balance)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);
@@ -64,9 +65,9 @@ public sealed class BalanceTests(ITestOutputHelper output)
 
     [PinnedServersTheory]
     [InlineData(TestServers.System)]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis74)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task PlanAsync_ManyEvenKeys_SamplesFewUntilALargeKeyHidesAmongThem(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);

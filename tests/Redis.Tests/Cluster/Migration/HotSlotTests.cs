@@ -14,16 +14,14 @@ namespace Redis.Tests.Cluster.Migration;
 [Collection(nameof(HotSlotTests))]
 public sealed class HotSlotTests(ITestOutputHelper output)
 {
-    private const string Affected = "valkey-9.1.0";
     private const int WritesPerSecond = 40_000;
 
     /// <summary>Slot 3300, which the first shard owns.</summary>
     private const string Tag = "{b}";
 
-    [PinnedServersTheory(Affected)]
+    [PinnedServersTheory]
     [Trait("Category", "Soak")]
-    [InlineData(Affected)]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_HotSlot_MovesThereAndBack(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(
@@ -71,10 +69,10 @@ public sealed class HotSlotTests(ITestOutputHelper output)
         [
             "600", "sh", "-c", $$"""
             while :; do for port in {{string.Join(' ', ports)}}; do
-                "$0" run {{version}} redis-benchmark -p $port -P 32 -c 16 -q -n 1000000000 -r 5000 \
+                "$0" -p $port -P 32 -c 16 -q -n 1000000000 -r 5000 \
                     SET "$1:__rand_int__" value-of-some-length > /dev/null 2>&1
             done; done
             """,
-            TestServers.Script, Tag,
+            new ServerBuild(version).PathOf("redis-benchmark"), Tag,
         ]);
 }

@@ -40,8 +40,8 @@ public sealed class RestartTests
     }
 
     [PinnedServersTheory]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_NewerServers_BringNoDeletedKeyBack(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(version: version);

@@ -32,9 +32,9 @@ public sealed class SavedSettingTests
 
     [PinnedServersTheory]
     [InlineData(TestServers.System)]
-    [InlineData("8.0")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.Redis74)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_KilledWhileItKeepsRoles_TheNextRunKeepsThemAndGivesThemBack(string version)
     {
         await using var cluster = await MoveCluster.StartAsync(replicas: 1, version: version);

@@ -15,9 +15,9 @@ public sealed class RetireTests
 
     /// <summary>Valkey meets nodes again that haven't connected to it for the node timeout.</summary>
     [PinnedServersTheory]
-    [InlineData("system")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [InlineData(TestServers.System)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task RunAsync_Retiring_RedirectWithoutJoining_UntilTheyAreDeclaredAgain(string version)
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(3));
