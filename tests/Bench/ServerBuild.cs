@@ -1,5 +1,8 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Components;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Tests;
@@ -8,13 +11,15 @@ namespace RedisInfra.Bench;
 
 /// <summary>A build of Redis or Valkey, and how tests and benchmarks run its programs.</summary>
 /// <param name="Name">One of <see cref="TestServers"/>.</param>
-public sealed record ServerBuild(string Name)
+public sealed partial record ServerBuild(string Name)
 {
+    private static readonly ConcurrentDictionary<string, string[]> s_busArguments = new();
+
     /// <summary>What is on the PATH.</summary>
     public static ServerBuild System { get; } = new(TestServers.System);
 
-    /// <summary>The full path of the server.</summary>
-    public string ServerProgram => PathOf("redis-server");
+    /// <summary>The full path of the server. Use <see cref="Server"/>, unless an agent configures the server.</summary>
+    public string ServerProgram { get => field ?? PathOf("redis-server"); init; }
 
     /// <summary>The full path of one of its programs, by the name that it has in Redis.</summary>
     public string PathOf(string program) => Name == TestServers.System
@@ -30,12 +35,25 @@ public sealed record ServerBuild(string Name)
             throw Missing(failure, "Install micromamba, and check that it reaches conda-forge.");
     }
 
-    /// <summary>The command that starts a server.</summary>
-    public ProcessStartInfo Server(IEnumerable<string> arguments) => new(ServerProgram, arguments);
+    /// <summary>The command that starts a server, with what its version needs for a cluster without TLS.</summary>
+    public ProcessStartInfo Server(IEnumerable<string> arguments) =>
+        new(ServerProgram, [.. arguments, .. s_busArguments.GetOrAdd(ServerProgram, FindBusArguments)]);
 
     /// <summary>The command that runs redis-cli or valkey-cli.</summary>
     public ProcessStartInfo Cli(IEnumerable<string> arguments) => new(PathOf("redis-cli"), arguments);
 
+    /// <summary>Asks for the version, because the program on the PATH may be a script that starts the server.</summary>
+    private static string[] FindBusArguments(string program)
+    {
+        using var process = Process.Start(
+            new ProcessStartInfo(program, ["--version"]) { RedirectStandardOutput = true })!;
+        var redis = RedisVersion().Match(process.StandardOutput.ReadToEnd());
+        return redis.Success ? BackupPod.PlainBusArguments($"redis:{redis.Groups["version"].Value}") : [];
+    }
+
     private static DiagnosticException Missing(string text, string remedy) =>
         new(CommandLineErrors.ProgramMissing.At("server", text, remedy: remedy));
+
+    [GeneratedRegex(@"^Redis server v=(?<version>\S+)")]
+    private static partial Regex RedisVersion();
 }
