@@ -77,8 +77,10 @@ internal sealed partial class SdkChooser(ToolInstaller installer, Tool pulumi, s
 
         if (errors.Count > 0 && errors.All(UnavailablePackage().IsMatch))
             return "NuGet's sources are unreachable, or lack Pulumi's packages";
-        throw new DiagnosticException(LabErrors.PulumiSdk.At(
-            "redisinfra", $"Pulumi's packages can't be restored:\n{string.Join('\n', errors.Distinct())}\n", cause: ""));
+
+        var output = string.Join('\n', errors.Distinct());
+        throw new DiagnosticException(
+            LabErrors.PulumiSdk.At("redisinfra", $"Pulumi's packages can't be restored:\n{output}\n", cause: ""));
 
         void Read(string line)
         {
