@@ -16,10 +16,10 @@ public sealed class FirstSyncTests
     /// <summary>An election begins within two seconds, and an ordinary delay of it ends after four.</summary>
     private static readonly TimeSpan s_electionTime = TimeSpan.FromSeconds(8);
 
-    [NewerServersTheory]
-    [InlineData("system")]
-    [InlineData("8.6")]
-    [InlineData("valkey")]
+    [PinnedServersTheory]
+    [InlineData(TestServers.System)]
+    [InlineData(TestServers.Redis88)]
+    [InlineData(TestServers.Valkey91)]
     public async Task Drain_TheNewShardFailsBeforeTheSync_TheMemberIsNotElected(string version)
     {
         await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always), version: version);
