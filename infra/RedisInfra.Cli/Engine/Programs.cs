@@ -19,7 +19,7 @@ internal static class Programs
     /// <summary>The kind, name and version of each plugin.</summary>
     private static readonly (string Kind, string Name, string Version)[] s_plugins =
     [
-        ("language", "dotnet", "0.1.0"), ("resource", "kubernetes", "4.32.0"), ("resource", "random", "4.21.1"),
+        ("language", "dotnet", "0.1.0"), ("resource", "kubernetes", "4.34.2"), ("resource", "random", "4.21.6"),
         ("resource", "redisinfra", PackageRelease.Version),
     ];
 

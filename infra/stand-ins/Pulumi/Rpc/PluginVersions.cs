@@ -1,13 +1,13 @@
 namespace Pulumi.Rpc;
 
 /// <summary>
-/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them, so a
-/// state names the same providers with either SDK.
+/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them. They
+/// are those of examples/typescript, whose official SDKs ask for exactly these plugins.
 /// </summary>
 internal static class PluginVersions
 {
-    public const string Kubernetes = "4.32.0";
-    public const string Random = "4.21.1";
+    public const string Kubernetes = "4.34.2";
+    public const string Random = "4.21.6";
 
     /// <summary>The version for a type of resource; empty for any other package.</summary>
     public static string Of(string type) => type.Split(':') switch
