@@ -53,7 +53,7 @@ public sealed class LabKubernetesTests : IDisposable
         var other = await _machine.AddAsync("kube-proxy", $"echo Kubernetes v{version}");
 
         await AssertLinksToTheReleaseAsync();
-        Assert.Equal($"{other} is version {version}, but 1.34 is needed. It isn't used.", _machine.Told.First());
+        Assert.Equal($"{other} is version {version}, but 1.34 is needed. It isn't used.", _machine.Told.Last());
     }
 
     [Fact]
