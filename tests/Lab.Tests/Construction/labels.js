@@ -6,8 +6,9 @@ function transform({ type, props, opts }) {
     if (!type.startsWith("kubernetes:"))
         return undefined;
     props.metadata.labels = { ...props.metadata.labels, team: "shop" };
+    // The official SDK hands over the spec as an output, and an assignment to a property of that would do nothing.
     if (process.env.REPLICAS && type.endsWith(":StatefulSet"))
-        props.spec.replicas = Number(process.env.REPLICAS);
+        props.spec = pulumi.output(props.spec).apply(spec => ({ ...spec, replicas: Number(process.env.REPLICAS) }));
     return { props, opts };
 }
 
