@@ -97,6 +97,6 @@ internal sealed partial class SdkChooser(ToolInstaller installer, Tool pulumi, s
     private static partial Regex Answer();
 
     /// <summary>NuGet's codes for a package or a version that no source has, and for a source that fails.</summary>
-    [GeneratedRegex("error NU(110[123]|1301):")]
+    [GeneratedRegex("error NU(110[123]|1301|1603):")]
     private static partial Regex UnavailablePackage();
 }
