@@ -51,7 +51,7 @@ public sealed class RedisCluster : RedisComponent
         SetOutputs(scope, users, external, lastStep);
         takeover.DeclareAliases();
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>The addresses of all members, with stable DNS names: "host:port".</summary>

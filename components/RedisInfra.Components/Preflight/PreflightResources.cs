@@ -39,7 +39,7 @@ internal static class PreflightResources
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
         var markerOptions = scope.Child(preflight);
-        markerOptions.DependsOn.AddRange(Refusal.ThrowOnce(RefuseUncheckedAsync(scope, needs, preflight)));
+        markerOptions.DependsOn.AddRange(Output.Create(RefuseUncheckedAsync(scope, needs, preflight)));
         var marker = new ConfigMap(
             scope.ChildName(DeploymentMark.Role), new ConfigMapArgs { Metadata = metadata }, markerOptions);
 

@@ -56,7 +56,7 @@ public sealed class RedisSentinel : RedisComponent
         if (scope.Args.Proxy is not null)
             Rollout.DeclareForProxies(scope, scope.ProxySelector);
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>The address for reads: "host:port". Without proxies, the address of the Sentinels.</summary>

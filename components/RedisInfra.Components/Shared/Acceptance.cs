@@ -47,7 +47,7 @@ internal static class Acceptance
         // Inputs that are literals, such as "2GB", have been checked by now, so they can be reported together.
         if (plain.Count > 0)
             component.RefuseIfAny(all.IsCompletedSuccessfully ? rules : plain);
-        return new ComponentTarget(component, Refusal.ThrowOnce(WaitAsync()).Apply(_ => name), access);
+        return new ComponentTarget(component, Output.Create(WaitAsync()).Apply(_ => name), access);
 
         async Task<bool> WaitAsync()
         {

@@ -152,6 +152,7 @@ internal abstract class ComponentScope(ComponentTarget target)
             Protect = false,
             ResourceTransformations = { DeclaredObjects.CheckFor(this), Collect, Inventory.Add },
         };
+        options.ResourceTransformations.Add(FailedDependencies.CheckFor(this));
         options.ResourceTransformations.Add(TransformGuard.MarkChild(this));
         if (Args.Stopped)
             options.ResourceTransformations.Add(StoppedChildren.Transform);

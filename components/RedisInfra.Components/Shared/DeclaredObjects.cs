@@ -31,7 +31,7 @@ internal sealed class DeclaredObjects
                 .Apply(parts => $"{parts.Item1}\n{parts.Item2}");
             var check = program.CheckAsync(scope.TopComponent, cluster, objects);
             // This must always be known: Pulumi treats a list of dependencies with an unknown part as empty.
-            child.Options.DependsOn.AddRange(Refusal.ThrowOnce(check));
+            child.Options.DependsOn.AddRange(Output.Create(check));
             return new ResourceTransformationResult(child.Args, child.Options);
         };
     }

@@ -90,6 +90,17 @@ internal sealed class Inventory
     /// <summary>Says that all children are declared.</summary>
     public void Complete(Output<string> @namespace) => _ = CompleteAsync(@namespace);
 
+    /// <summary>
+    /// Runs an action when Pulumi has registered all children that are declared so far, and never after a refusal.
+    /// </summary>
+    /// <seealso cref="FailedDependencies"/>
+    public void AfterChildren(Action action) =>
+        _ = Output.All(_children.Select(child => child.Resource.Urn).ToArray()).Apply(_ =>
+        {
+            action();
+            return true;
+        });
+
     private async Task CompleteAsync(Output<string> @namespace)
     {
         try

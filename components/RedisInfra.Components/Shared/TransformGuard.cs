@@ -59,7 +59,7 @@ internal static class TransformGuard
             : null));
 
     private static void CheckOutputs(ComponentScope scope, Resource workload, Output<GuardedFields?> fields) =>
-        _ = Refusal.ThrowOnce(CheckAsync(scope, workload, () => fields));
+        _ = Output.Create(CheckAsync(scope, workload, () => fields));
 
     private static ResourceTransformationResult? Mark(
         ConditionalWeakTable<Resource, ComponentScope> marked, ResourceTransformationArgs child, ComponentScope scope)
@@ -80,7 +80,7 @@ internal static class TransformGuard
         if (s_servers.TryGetValue(child.Resource, out var scope))
         {
             var check = CheckAsync(scope, child.Resource, () => FieldsIn(child));
-            child.Options.DependsOn.AddRange(Refusal.ThrowOnce(check));
+            child.Options.DependsOn.AddRange(Output.Create(check));
         }
 
         return new ResourceTransformationResult(child.Args, child.Options);

@@ -51,7 +51,7 @@ public sealed class RedisStandalone : RedisComponent
         Publish(scope, users.Auth, [.. bindings], options: "", lastSteps);
         takeover.DeclareAliases();
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     private static PodCredentials DeclareCredentials(RedisStandaloneScope scope, ServerUsers users) =>

@@ -49,7 +49,7 @@ public sealed class RedisStatefulSet : ComponentResource
 
         SetOutputs(scope, users.Auth, topology);
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>Declares the shards of a pool without replicas.</summary>

@@ -39,7 +39,7 @@ internal static class NfsExport
         spec.VolumeName = name;
         var options = optionsAfter([volume]);
         if (!pair.IsChecked)
-            options.DependsOn.AddRange(Refusal.ThrowOnce(RefuseReplacementAsync(scope, name, volume)));
+            options.DependsOn.AddRange(Output.Create(RefuseReplacementAsync(scope, name, volume)));
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.
         options.IgnoreChanges.Add("spec.resources");

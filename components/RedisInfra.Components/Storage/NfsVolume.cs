@@ -30,7 +30,7 @@ public sealed class NfsVolume : ComponentResource
         Namespace = scope.Namespace.After(pvc.Urn);
         PvcName = Namespace.Apply(_ => scope.Name);
         Storage = args.Export(PvcName);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>Declares an export of another component.</summary>

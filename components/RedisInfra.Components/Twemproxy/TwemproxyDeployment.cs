@@ -51,7 +51,7 @@ public sealed class TwemproxyDeployment : RedisComponent
         StatsEndpoint = scope.StatsEndpointIn(Namespace);
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>Declares the proxies of a <see cref="TwemproxyPool"/>.</summary>

@@ -54,7 +54,7 @@ public sealed class TwemproxyPool : RedisComponent
         takeover.DeclareAliases();
         Rollout.DeclareForProxies(scope, scope.ProxySelector);
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>The address for clients of each pool, by its name: "host:port".</summary>

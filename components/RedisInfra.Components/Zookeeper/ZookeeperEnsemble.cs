@@ -45,7 +45,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
 
         SetOutputs(scope, tls, service);
         PreflightResources.DeclareLast(scope);
-        RegisterOutputs();
+        scope.Inventory.AfterChildren(RegisterOutputs);
     }
 
     /// <summary>The DNS name of the Service for clients.</summary>

@@ -24,15 +24,6 @@ internal static class ComponentFactory
         request.Options.DependsOn.Add(await inputs.SourcesOfPlainValuesAsync());
         var declared = component.Declare(request.Name, args, request.Options);
 
-        // Inputs that are outputs are only refused after the constructor has returned.
-        var response = RespondAsync(component, declared);
-        if (await Task.WhenAny(response, Refusal.First) != response)
-            throw await Refusal.First;
-        return await response;
-    }
-
-    private static async Task<ConstructResponse> RespondAsync(Component component, ComponentResource declared)
-    {
         var outputs = new Dictionary<string, PropertyValue>();
         var dependencies = new Dictionary<string, ISet<Urn>>();
         foreach (var (name, property) in component.Outputs)

@@ -23,25 +23,18 @@ public sealed class InFlightTasksTests
         Assert.Empty(await idle);
     }
 
+    /// <summary>As the official SDK does: so an output that never arrives makes a program hang.</summary>
     [Fact]
-    public async Task IdleAsync_OneFails_ReturnsWhileTheOthersRun()
+    public async Task IdleAsync_OneFails_StillWaitsForTheOthers()
     {
-        var (running, failing) = (new TaskCompletionSource(), new TaskCompletionSource());
+        var running = new TaskCompletionSource();
         _tasks.Add(running.Task);
-        _tasks.Add(failing.Task);
-        failing.SetException(new FormatException("x"));
-
-        Assert.Equal("x", Assert.Single(await _tasks.IdleAsync()).Message);
-    }
-
-    [Fact]
-    public async Task IdleAsync_OneHasFailedAndAnotherNeverEnds_Returns()
-    {
         _tasks.Add(Task.FromException(new FormatException("x")));
-        await _tasks.IdleAsync();
-        _tasks.Add(new TaskCompletionSource().Task);
+        var idle = _tasks.IdleAsync();
+        Assert.False(idle.IsCompleted);
 
-        Assert.Single(await _tasks.IdleAsync());
+        running.SetResult();
+        Assert.Equal("x", Assert.Single(await idle).Message);
     }
 
     [Fact]

@@ -1,8 +1,8 @@
 namespace Pulumi.Rpc;
 
 /// <summary>
-/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them. They
-/// are those of examples/typescript, whose official SDKs ask for exactly these plugins.
+/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them. The
+/// official SDKs in examples/typescript ask for exactly these versions.
 /// </summary>
 internal static class PluginVersions
 {

@@ -64,10 +64,6 @@ public sealed partial class Deployment
             throw new ArgumentException("The option Id is only for custom resources.");
 
         var request = await PrepareAsync(resource, args, options).ConfigureAwait(false);
-        // The program has failed elsewhere, so its further resources must not be created.
-        if (_ended)
-            throw new HostStoppedException();
-
         lock (_registered)
             _registered.Add(resource);
         return string.IsNullOrEmpty(id)
@@ -82,19 +78,17 @@ public sealed partial class Deployment
         var written = ImmutableDictionary.CreateBuilder<string, PropertyValue>();
         foreach (var (name, value) in values)
         {
-            var property = await new InputWriter().WriteAsync(value, name).ConfigureAwait(false);
+            var property = await WriteInputAsync(new InputWriter(), name, value, json: false).ConfigureAwait(false);
             if (!property.IsNull)
                 written.Add(name, property);
         }
 
-        if (_ended)
-            throw new HostStoppedException();
         await Context.Monitor.RegisterResourceOutputsAsync(urn, written.ToImmutable()).ConfigureAwait(false);
     }
 
     private async Task<RegisterRequest> PrepareAsync(Resource resource, ResourceArgs args, ResourceOptions options)
     {
-        var all = await UrnsAsync(await ResourcesAsync(options.DependsOn).ConfigureAwait(false)).ConfigureAwait(false);
+        var declared = await ResourcesAsync(options.DependsOn).ConfigureAwait(false);
         var inputs = ImmutableDictionary.CreateBuilder<string, PropertyValue>();
         var dependencies = ImmutableDictionary.CreateBuilder<string, ImmutableHashSet<string>>();
         foreach (var (name, value, json) in args.GetInputs().ToList())
@@ -107,9 +101,10 @@ public sealed partial class Deployment
                 continue;
             inputs.Add(name, input);
             dependencies[name] = await UrnsAsync(writer.Dependencies).ConfigureAwait(false);
-            all = all.Union(dependencies[name]);
         }
 
+        // As in the official SDK, a failed input is noticed before a failed dependency.
+        var all = (await UrnsAsync(declared).ConfigureAwait(false)).Union(dependencies.Values.SelectMany(urns => urns));
         var custom = options as CustomResourceOptions;
         return new()
         {

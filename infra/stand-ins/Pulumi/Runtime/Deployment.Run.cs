@@ -9,8 +9,6 @@ public sealed partial class Deployment
     /// <summary>The program failed and the reason was already shown.</summary>
     internal const int ExitFailureShown = 32;
 
-    private bool _ended;
-
     public static Task<int> RunAsync(Action action) => RunAsync(() =>
     {
         action();
@@ -75,7 +73,6 @@ public sealed partial class Deployment
         }
 
         var failures = await Tasks.IdleAsync().ConfigureAwait(false);
-        _ended = true;
         if (failures.Count == 0)
             return Logger.HasErrors ? 1 : 0;
 

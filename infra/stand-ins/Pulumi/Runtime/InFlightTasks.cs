@@ -24,13 +24,13 @@ internal sealed class InFlightTasks
             Complete, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
-    /// <summary>Waits until no task runs or one has failed, and returns the failures so far.</summary>
+    /// <summary>Waits until no task runs, even after a failure, and returns the failures.</summary>
     public async Task<IReadOnlyList<Exception>> IdleAsync()
     {
         Task settled;
         lock (_lock)
         {
-            if (_running == 0 || _failures.Count > 0)
+            if (_running == 0)
                 return [.. _failures];
             settled = _settled.Task;
         }
@@ -54,7 +54,7 @@ internal sealed class InFlightTasks
 
             if (task.IsCanceled && _failures.Count == 0)
                 _failures.Add(new TaskCanceledException(task));
-            if (_running == 0 || _failures.Count > 0)
+            if (_running == 0)
                 _settled.TrySetResult();
         }
     }
