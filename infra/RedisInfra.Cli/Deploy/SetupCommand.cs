@@ -1,7 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Engine;
-using RedisInfra.Kubernetes;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Deploy;
@@ -29,7 +28,6 @@ internal static class SetupCommand
             var chooser = new ClusterChooser(machine);
             if (!machine.HasKubeconfig && await chooser.EnsureAsync(request, cancellationToken) is not null)
                 variables["KUBECONFIG"] = machine.LabKubeconfig;
-            await PulumiSdk.Current.RequireFitForAsync([new KubeTarget()], cancellationToken);
             foreach (var (name, value) in variables)
                 Console.WriteLine($"export {name}={Programs.Quoted(value)}");
             return ExitCodes.Done;

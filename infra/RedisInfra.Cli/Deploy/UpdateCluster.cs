@@ -26,9 +26,8 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
             IsDevStackOfClone = run.Stack.IsDevStackOfClone,
         };
         var reached = await chooser.EnsureAsync(request, cancellationToken);
-        var target = new KubeTarget(kubeconfig, context);
-        await PulumiSdk.Current.RequireFitForAsync([target], cancellationToken);
-        var known = reached ?? await target.TryResolveAsync(cancellationToken);
+        var known = reached ?? await new KubeTarget(kubeconfig, context).TryResolveAsync(cancellationToken);
+        PulumiSdk.Current.RequireFitFor(known);
         var @namespace = await SettingAsync("kubernetes:namespace") ?? known?.Namespace ?? Target.Unknown;
         return new(run.Stack.Project, new PodLocation(@namespace, context, kubeconfig), Answers: reached is not null);
 
@@ -61,14 +60,8 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
         return DescribeAsync([.. locations.OfType<PodLocation>()], cancellationToken);
     }
 
-    private async Task<string> DescribeAsync(PodLocation[] locations, CancellationToken cancellationToken)
-    {
-        if (locations.Length == 0)
-            return $"{await Target.ResolveAsync(Default, cancellationToken)}, unless a deployment names its own";
-
-        // Only now is it known which deployments go to another cluster than the stack's.
-        await PulumiSdk.Current.RequireFitForAsync(
-            locations.Select(location => new KubeTarget(location.Kubeconfig, location.Context)), cancellationToken);
-        return await Target.DescribeAsync(locations, cancellationToken);
-    }
+    private async Task<string> DescribeAsync(PodLocation[] locations, CancellationToken cancellationToken) =>
+        locations.Length > 0
+            ? await Target.DescribeAsync(locations, cancellationToken)
+            : $"{await Target.ResolveAsync(Default, cancellationToken)}, unless a deployment names its own";
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
+using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -37,6 +38,8 @@ internal static class PulumiEnvironment
             variables[Credentials] = login;
         }
 
+        if (PulumiSdk.Current.IsFallback)
+            variables[LocalCluster.OnlyVariable] = "true";
         if (BackendOf(project, CurrentLogin(login), Variable) is { } backend)
             variables[Backend] = backend;
         if (!Passphrase.IsSet)

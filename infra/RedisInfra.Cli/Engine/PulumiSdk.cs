@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
-using RedisInfra.Cli.Deploy;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -31,6 +30,8 @@ internal sealed record PulumiSdk(string Name, bool IsRequested)
 
     public bool IsOfficial => Name == "official";
 
+    public bool IsFallback => !IsOfficial && !IsRequested;
+
     /// <summary>The stand-ins include a language host, so they only need Pulumi's executable.</summary>
     public Tool Cli => IsOfficial ? PulumiInstall.Whole : PulumiInstall.CliOnly;
 
@@ -54,23 +55,20 @@ internal sealed record PulumiSdk(string Name, bool IsRequested)
                 : $"Make the official Pulumi available, and set {Variable}=official."));
     }
 
-    /// <summary>Only reads the kubeconfig. A target without a context can't be deployed to, and passes.</summary>
+    /// <summary>
+    /// Refuses a stack's own cluster before anything runs. For deployments that name other clusters, and for plain
+    /// <c>pulumi</c>, the stand-in Kubernetes provider does that.
+    /// </summary>
+    /// <param name="context">Null if the stack has none.</param>
     /// <exception cref="DiagnosticException">RI6011: the stand-ins would deploy to a remote cluster.</exception>
-    public async Task RequireFitForAsync(IEnumerable<KubeTarget> targets, CancellationToken cancellationToken)
+    public void RequireFitFor(KubeContext? context)
     {
-        if (IsOfficial || IsRequested)
+        if (!IsFallback || context is null || LocalCluster.IsLocal(context))
             return;
 
-        foreach (var target in targets.Distinct())
-        {
-            if (await target.TryResolveAsync(cancellationToken) is not { } context || LocalCluster.IsLocal(context))
-                continue;
-
-            throw new DiagnosticException(LabErrors.PulumiSdk.At(
-                $"context \"{context.Name}\"",
-                $"The official Pulumi isn't available, and {context.Server} doesn't look like a cluster on this "
-                    + "machine.",
-                cause: "The stand-ins only deploy to the lab, kind, minikube, k3d or Docker Desktop."));
-        }
+        throw new DiagnosticException(LabErrors.PulumiSdk.At(
+            $"context \"{context.Name}\"",
+            $"The official Pulumi isn't available, and {context.Server} doesn't look like a cluster on this machine.",
+            cause: "The stand-ins only deploy to the lab, kind, minikube, k3d or Docker Desktop."));
     }
 }

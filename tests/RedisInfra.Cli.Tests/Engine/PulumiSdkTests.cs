@@ -37,18 +37,15 @@ public sealed class PulumiSdkTests
     [InlineData("stand-ins", false, "production", true)]
     [InlineData("stand-ins", true, "production", false)]
     [InlineData("official", false, "production", false)]
-    public async Task RequireFit_RemoteCluster_IsOnlyRefusedAfterAFallback(
-        string sdk, bool isRequested, string context, bool isRefused)
+    public void RequireFit_RemoteCluster_IsOnlyRefusedAfterAFallback(
+        string sdk, bool isRequested, string name, bool isRefused)
     {
-        KubeTarget[] targets = [TargetOf("lab"), TargetOf(context)];
+        var context = new KubeContext(name, "default", "https://127.0.0.1:6443");
 
-        var refusal = await Record.ExceptionAsync(
-            () => new PulumiSdk(sdk, isRequested).RequireFitForAsync(targets, CancellationToken.None));
+        var refusal = Record.Exception(() => new PulumiSdk(sdk, isRequested).RequireFitFor(context));
 
         Assert.Equal(isRefused, refusal is DiagnosticException);
     }
-
-    private static KubeTarget TargetOf(string context) => new(ClosedCluster.Kubeconfig.Replace("closed", context));
 
     private static JsonNode StateWith(string inputs) => JsonNode.Parse($$"""
         { "deployment": { "resources": [{ "urn": "a", "type": "pulumi:providers:kubernetes", "inputs": {{inputs}} }] } }

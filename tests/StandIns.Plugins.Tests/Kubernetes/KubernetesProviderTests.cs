@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.StandIns.Plugins;
 using RedisInfra.StandIns.Plugins.Kubernetes;
@@ -306,9 +307,28 @@ public sealed partial class KubernetesProviderTests
         Assert.Equal("disposed", _cluster.Calls[^1]);
     }
 
-    private async Task<KubernetesProvider> ProviderAsync(string settings = "{}")
+    [Theory]
+    [InlineData("kind-kind", false)]
+    [InlineData("production", true)]
+    public async Task Configure_AfterAFallback_OnlyAcceptsALocalCluster(string context, bool isRefused)
     {
-        var provider = new KubernetesProvider(_engine, _source, _ => null, TimeProvider.System);
+        var settings = $$"""
+            kubeconfig: |
+              { "apiVersion": "v1", "kind": "Config", "current-context": "{{context}}",
+                "clusters": [{ "name": "a", "cluster": { "server": "http://127.0.0.1:1" } }],
+                "contexts": [{ "name": "{{context}}", "context": { "cluster": "a", "user": "a" } }],
+                "users": [{ "name": "a", "user": {} }] }
+            """;
+
+        var failure = await Record.ExceptionAsync(() => ProviderAsync(settings, LocalCluster.OnlyVariable));
+
+        Assert.Equal(isRefused ? Messages.NotLocal(context) : null, failure?.Message);
+    }
+
+    private async Task<KubernetesProvider> ProviderAsync(string settings = "{}", string? trueVariable = null)
+    {
+        var provider = new KubernetesProvider(
+            _engine, _source, name => name == trueVariable ? "true" : null, TimeProvider.System);
         var config = Manifest.Of(settings).SetItem("namespace", new("configured"));
         await provider.Configure(new(
             ImmutableDictionary<string, string>.Empty, config, true, true, true, true), default);

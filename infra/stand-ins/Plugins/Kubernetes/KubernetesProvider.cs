@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using Bag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace RedisInfra.StandIns.Plugins.Kubernetes;
@@ -63,6 +64,11 @@ internal sealed class KubernetesProvider(
         ConfigureRequest request, CancellationToken cancellationToken)
     {
         _settings = KubernetesSettings.From(request.Args, variable);
+        var onlyServesLocal = variable(LocalCluster.OnlyVariable) is "true";
+        var context = onlyServesLocal ? await _settings.Target.TryResolveAsync(cancellationToken) : null;
+        if (context is not null && !LocalCluster.IsLocal(context))
+            throw new InvalidOperationException(Messages.NotLocal(context.Name));
+
         _namespace = await source.NamespaceAsync(_settings, cancellationToken);
         _access = new ClusterAccess(_settings, source);
         return new ConfigureResponse { AcceptSecrets = true, SupportsPreview = true };

@@ -14,6 +14,10 @@ internal static class Messages
         + "PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: it adopts them with their data. Otherwise restore the state of "
         + "the stack that created it, or choose another name or namespace.";
 
+    public static string NotLocal(string context) =>
+        $"The official Pulumi wasn't available, and the context \"{context}\" doesn't look like a cluster on this "
+        + "machine. The stand-ins only deploy to the lab, kind, minikube, k3d or Docker Desktop.";
+
     public static string PreviewOnly(DiagnosticException unreachable) =>
         $"{unreachable.Message} This preview compares with the state only; "
         + "what the cluster decides is unknown until deployed.";

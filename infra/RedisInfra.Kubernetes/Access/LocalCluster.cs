@@ -1,10 +1,11 @@
-using RedisInfra.Kubernetes;
-
-namespace RedisInfra.Cli.Deploy;
+namespace RedisInfra.Kubernetes;
 
 /// <summary>Recognizes the lab, kind, minikube, k3d and Docker Desktop. Pure.</summary>
-internal static class LocalCluster
+public static class LocalCluster
 {
+    /// <summary>The environment variable with which the stand-ins for Pulumi refuse all other clusters.</summary>
+    public const string OnlyVariable = "REDISINFRA_ONLY_LOCAL_CLUSTERS";
+
     /// <summary>
     /// The name and the address must both fit: a tunnel gives production a local address, and a shared cluster may be
     /// named "lab".
