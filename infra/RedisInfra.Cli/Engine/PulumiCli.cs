@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
