@@ -26,7 +26,8 @@ public sealed class ReloadTests() : AgentTest("maxclients 77\n")
 
         // Nobody calls the agent.
         Pod.Mount(UserLines.Format("app", "~a:* +get", "new"));
-        await Pod.UntilAsync(async () => await AskAsAsync("app", "new", "GET", "a:1") == "1", Deadline);
+        await Pod.UntilLoggedAsync("a password of app was withdrawn", Deadline);
+        Assert.Equal("1", await AskAsAsync("app", "new", "GET", "a:1"));
         Assert.StartsWith("NOAUTH", await AskAsAsync("app", "old", "GET", "a:1"));
     }
 
