@@ -47,7 +47,11 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             ChangeId = check.ChangeId,
             Generations = GenerationsOf(sets, declared.Cast<StatefulSet>()),
         };
-        return new Rollout(scope.ChildName(role), args, scope.ProtectedChild([.. declared, .. pace.After]));
+        var options = scope.ProtectedChild([.. declared, .. pace.After]);
+        // Without a preview, a refused template has already been applied. At least no pod restarts with it.
+        foreach (var set in sets)
+            options.DependsOn.AddRange(set.TransformCheck);
+        return new Rollout(scope.ChildName(role), args, options);
     }
 
     /// <summary>

@@ -39,27 +39,31 @@ internal static class TransformGuard
     public static ResourceTransformation MarkServers(ComponentScope scope) => child => Mark(s_servers, child, scope);
 
     /// <summary>Refuses a StatefulSet of servers whose outputs show a transformed field.</summary>
-    public static void CheckOutputs(ComponentScope scope, StatefulSet set) => CheckOutputs(
-        scope, set, Output.Tuple(set.Metadata, set.Spec).Apply(values => values is ({ } metadata, { } spec)
+    /// <returns>An empty list of dependencies, for the resources that must wait for this check.</returns>
+    public static Output<ImmutableArray<Resource>> CheckOutputs(ComponentScope scope, StatefulSet set)
+    {
+        var fields = Output.Tuple(set.Metadata, set.Spec).Apply(values => values is ({ } metadata, { } spec)
             ? new GuardedFields(metadata.Annotations, spec.Replicas, spec.UpdateStrategy?.Type)
             {
                 FirstOrdinal = spec.Ordinals?.Start ?? 0,
                 PodAnnotations = spec.Template?.Metadata?.Annotations ?? [],
             }
-            : null));
+            : null);
+        return Output.Create(CheckAsync(scope, set, () => fields));
+    }
 
     /// <summary>Refuses the Deployment of a server whose outputs show a transformed field.</summary>
-    public static void CheckOutputs(ComponentScope scope, Deployment server) => CheckOutputs(
-        scope, server, Output.Tuple(server.Metadata, server.Spec).Apply(values => values is ({ } metadata, { } spec)
+    public static void CheckOutputs(ComponentScope scope, Deployment server)
+    {
+        var fields = Output.Tuple(server.Metadata, server.Spec).Apply(values => values is ({ } metadata, { } spec)
             ? new GuardedFields(metadata.Annotations, spec.Replicas, spec.Strategy?.Type)
             {
                 IsStatefulSet = false,
                 PodAnnotations = spec.Template?.Metadata?.Annotations ?? [],
             }
-            : null));
-
-    private static void CheckOutputs(ComponentScope scope, Resource workload, Output<GuardedFields?> fields) =>
-        _ = Output.Create(CheckAsync(scope, workload, () => fields));
+            : null);
+        _ = Output.Create(CheckAsync(scope, server, () => fields));
+    }
 
     private static ResourceTransformationResult? Mark(
         ConditionalWeakTable<Resource, ComponentScope> marked, ResourceTransformationArgs child, ComponentScope scope)

@@ -89,7 +89,7 @@ public sealed class TransformGuardTests
 
     /// <summary>A transform runs in the engine, so the program only sees its result.</summary>
     [Fact]
-    public async Task Outputs_HaveAnotherSize_AreRefused()
+    public async Task Outputs_HaveAnotherSize_AreRefusedBeforeAnyPodRestarts()
     {
         var mocks = new ChangedOutputs(StatefulSet, outputs =>
         {
@@ -101,6 +101,7 @@ public sealed class TransformGuardTests
             () => RunAsync(mocks, () => { _ = new RedisSentinel("cache", new()); }));
 
         refusal.Message.Says("RI2015 ", "changes spec.replicas of StatefulSet cache-member");
+        Assert.DoesNotContain(mocks.Inner.Requests, request => request.Name == "cache-rollout");
     }
 
     /// <summary>The engine returns the old outputs of a resource that --target leaves out.</summary>
