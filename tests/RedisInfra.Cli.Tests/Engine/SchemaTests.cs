@@ -25,7 +25,10 @@ public sealed class SchemaTests : IDisposable
         Assert.True(exit == 0, output);
         var schema = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_folder.FullName, "schema.json")))!;
         Assert.Equal(
-            ["RedisCluster", "RedisSentinel", "RedisStandalone", "TwemproxyPool", "ZookeeperEnsemble"],
+            [
+                "NfsVolume", "RedisCluster", "RedisSentinel", "RedisStandalone", "RedisStatefulSet",
+                "TwemproxyDeployment", "TwemproxyPool", "ZookeeperEnsemble",
+            ],
             schema["resources"]!.AsObject().Select(resource => resource.Key["redisinfra:index:".Length..]).Order());
     }
 
