@@ -25,7 +25,7 @@ public sealed class ReleaseFiles : IAsyncLifetime
             "-p:RunAnalyzers=false", $"-p:TwemproxyImage={TwemproxyImage}");
         Assert.True(exit == 0, output);
         (exit, output) = await DotNetAsync(
-            _folder, "tool", "install", "RedisInfra.Cli", "--tool-path", "tool", "--source", Packages);
+            _folder, "tool", "install", "RedisInfra.Cli", "--prerelease", "--tool-path", "tool", "--source", Packages);
         Assert.True(exit == 0, output);
         await File.WriteAllTextAsync(Path.Combine(_folder, "closed"), ClosedCluster.Kubeconfig);
     }
