@@ -272,7 +272,17 @@ public sealed class DirectiveSweepTests
             return [.. replies.SelectMany(reply => reply.Split('\n')).Order(StringComparer.Ordinal)];
         }
 
-        private async Task<string> AskAsync(LocalPod member, params string[] command) => (await RedisCli.RunAsync(
-            deadline, ["-h", member.Address, "--pass", LocalPod.Password, "--no-auth-warning", .. command])).Trim();
+        private async Task<string> AskAsync(LocalPod member, params string[] command)
+        {
+            string[] login = ["-h", member.Address, "--pass", LocalPod.Password, "--no-auth-warning"];
+            try
+            {
+                return (await RedisCli.RunAsync(deadline, [.. login, .. command])).Trim();
+            }
+            catch (OperationCanceledException late)
+            {
+                throw new TimeoutException($"{command[0]} got no answer in time:\n{member.Log}", late);
+            }
+        }
     }
 }
