@@ -59,7 +59,7 @@ public sealed class DeclarationRecordTests
     public async Task Up_FirstUpdateFails_LeavesAnIncompleteRecord()
     {
         var stack = new FakeStack("standalone");
-        stack.Cluster.WhyNotReady = _ => new IOException("no pod starts");
+        stack.Transform = _ => throw new IOException("the StatefulSet is rejected");
 
         await Assert.ThrowsAnyAsync<Exception>(() => stack.UpAsync());
 
