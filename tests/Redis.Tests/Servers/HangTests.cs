@@ -53,13 +53,14 @@ public sealed class HangTests() : AgentTest(hangSeconds: 10)
     public async Task StoppingServer_ThatSavesForLonger_IsNotKilled()
     {
         await StartAsync(RedisPersistence.Rdb());
-        await AskAsync("DEBUG", "POPULATE", "18");
+        // A second for each key. The agent needs three timeouts of 5 s to see the 10 s after which it would kill.
+        await AskAsync("DEBUG", "POPULATE", "25");
         await AskAsync("CONFIG", "SET", "rdb-key-save-delay", "1000000");
 
         await Pod.StopAsync(Deadline);
 
         Assert.Contains("it isn't killed while it saves", Pod.Log);
         await StartAsync(RedisPersistence.Rdb());
-        Assert.Equal("18", await AskAsync("DBSIZE"));
+        Assert.Equal("25", await AskAsync("DBSIZE"));
     }
 }
