@@ -39,7 +39,7 @@ internal static class RequirableKeys
             && await environment.AskAsync(settings, Timeouts.Read, ReadAsync, cancellationToken) is var (nodes, pods))
         {
             ofSentinels = KeysOfSentinels(needs.Sentinels, ofSentinels, nodes);
-            ofMembers = KeysOfMembers(needs.Members, oldInputs, nodes, pods);
+            ofMembers = KeysOfMembers(needs.Members, oldInputs, nodes, PodsThatStay(pods, needs));
         }
 
         return newInputs.SetItem(OfSentinels, PropertyValues.Texts(ofSentinels))
@@ -49,6 +49,14 @@ internal static class RequirableKeys
             await client.ReadNodesAsync(deadline) is { } all
                 ? new(all, await client.ListAsync<V1Pod>(needs.OwnPods, deadline))
                 : null;
+    }
+
+    /// <summary>After a scale-in, the remaining pods may be spread less evenly than all pods were, or more.</summary>
+    private static List<V1Pod> PodsThatStay(IEnumerable<V1Pod> pods, DeploymentNeeds needs)
+    {
+        var declared = needs.Sizes
+            .SelectMany(set => Enumerable.Range(0, set.Value).Select(ordinal => $"{set.Key}-{ordinal}")).ToHashSet();
+        return [.. pods.Where(pod => declared.Contains(pod.Name()))];
     }
 
     private static string[] KeysOfSentinels(SpreadNeed? need, string[] required, NodeList nodes) =>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using RedisInfra.Contract.Placement;
 using RedisInfra.Model.Preflight;
@@ -12,8 +13,12 @@ public sealed class MemberSpreadTests
 {
     private const string Keys = "memberKeys";
 
-    private static readonly PropertyBag s_declared = Bags.Declare(
-        new PreflightSpec { Pods = "app.kubernetes.io/instance=cache", Members = new SpreadNeed("members", 3, "") });
+    private static readonly PropertyBag s_declared = Bags.Declare(new PreflightSpec
+    {
+        Pods = "app.kubernetes.io/instance=cache",
+        Members = new SpreadNeed("members", 3, ""),
+        Sizes = ImmutableDictionary<string, int>.Empty.Add("cache", 3),
+    });
 
     private readonly FakeKubernetes _cluster = new();
 
@@ -35,6 +40,21 @@ public sealed class MemberSpreadTests
         AddMember("cache-0", "a");
         AddMember("cache-1", "b");
         AddMember("cache-2", thirdNode);
+
+        var keys = await KeysAfterAsync(s_declared.SetItem(Keys, PropertyValues.Texts([Place.NodeLabel])));
+
+        Assert.Equal(isKept, keys.Length == 1);
+    }
+
+    /// <summary>Otherwise, the update after the scale-in would drop the rule, and restart all pods for it.</summary>
+    [Theory]
+    [InlineData("a b c a b", true)]
+    [InlineData("a c a b c", false)]
+    [InlineData("a b c a a", true)]
+    public async Task Add_FiveMembersBecomeThree_OnlyCountsThoseThatStay(string nodes, bool isKept)
+    {
+        foreach (var (ordinal, node) in nodes.Split(' ').Index())
+            AddMember($"cache-{ordinal}", node);
 
         var keys = await KeysAfterAsync(s_declared.SetItem(Keys, PropertyValues.Texts([Place.NodeLabel])));
 
