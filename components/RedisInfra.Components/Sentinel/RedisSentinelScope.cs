@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Contract.Backups.Format;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Components;
@@ -27,9 +28,9 @@ internal sealed class RedisSentinelScope(RedisSentinelArgs args, ComponentTarget
 
     public string ExternalName => ObjectName("external");
 
-    public IReadOnlyList<string> MemberPods => Naming.Pods(Name, Args.Members);
+    public IReadOnlyList<string> MemberPods => StatefulSetPods.Names(Name, Args.Members);
 
-    public IReadOnlyList<string> SentinelPods => Naming.Pods(SentinelName, Args.Sentinels);
+    public IReadOnlyList<string> SentinelPods => StatefulSetPods.Names(SentinelName, Args.Sentinels);
 
     public Dictionary<string, string> SentinelSelector => Labels.SentinelSelector(Name);
 

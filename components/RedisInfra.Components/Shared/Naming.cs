@@ -35,8 +35,4 @@ internal static class Naming
     /// </summary>
     public static string Digest(string text, int length) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..length];
-
-    /// <summary>The names of the pods of a StatefulSet.</summary>
-    public static IReadOnlyList<string> Pods(string statefulSet, int count) =>
-        [.. Enumerable.Range(0, count).Select(ordinal => $"{statefulSet}-{ordinal}")];
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
@@ -24,7 +25,7 @@ internal sealed record ShardLayout(string Component, IRedisServer Server, int Co
     /// <inheritdoc cref="ServerSet.Group"/>
     public string? Group => Server.PoolName is null ? null : WorkloadName;
 
-    public IReadOnlyList<string> Pods => Naming.Pods(WorkloadName, Count);
+    public IReadOnlyList<string> Pods => StatefulSetPods.Names(WorkloadName, Count);
 
     public Dictionary<string, string> Selector => Labels.Selector(Component, pool: Server.PoolName);
 

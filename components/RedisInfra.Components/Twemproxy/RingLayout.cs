@@ -1,3 +1,4 @@
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Ring;
 
 namespace RedisInfra.Components;
@@ -51,7 +52,7 @@ internal sealed record RingLayout(string Component, TwemproxyServerPoolArgs Args
     private RingShard ShardOf(string name, int index)
     {
         var hosts = HasReplicas
-            ? Naming.Pods(name, 1 + Args.ReplicasPerShard).Select(pod => $"{pod}.{name}-nodes")
+            ? StatefulSetPods.Names(name, 1 + Args.ReplicasPerShard).Select(pod => $"{pod}.{name}-nodes")
             : [$"{name}.{Component}-shards"];
         return new RingShard(name, Args.Weights.GetValueOrDefault(index, 1), [.. hosts]);
     }

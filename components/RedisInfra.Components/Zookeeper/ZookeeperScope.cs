@@ -1,3 +1,5 @@
+using RedisInfra.Model.Pods;
+
 namespace RedisInfra.Components;
 
 /// <summary>What all builders of an ensemble's objects need.</summary>
@@ -12,7 +14,7 @@ internal sealed class ZookeeperScope(ZookeeperEnsembleArgs args, ComponentTarget
 
     public override string NodesRole => "servers";
 
-    public IReadOnlyList<string> Pods => Naming.Pods(Name, Args.Servers);
+    public IReadOnlyList<string> Pods => StatefulSetPods.Names(Name, Args.Servers);
 
     public RedisStorage LogStorage => Args.LogStorage ?? Args.Storage;
 

@@ -60,8 +60,7 @@ public static class ModelParts
     public static int Size(this V1StatefulSet set) => set.Spec?.Replicas ?? 1;
 
     /// <summary>The names of the pods that the StatefulSet should have.</summary>
-    public static string[] PodNames(this V1StatefulSet set) =>
-        [.. Enumerable.Range(0, set.Size()).Select(ordinal => $"{set.Name()}-{ordinal}")];
+    public static string[] PodNames(this V1StatefulSet set) => StatefulSetPods.Names(set.Name(), set.Size());
 
     /// <summary>The decoded entries of a Secret.</summary>
     public static Dictionary<string, string> Strings(this V1Secret secret) =>

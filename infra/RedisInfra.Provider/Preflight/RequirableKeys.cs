@@ -54,8 +54,7 @@ internal static class RequirableKeys
     /// <summary>After a scale-in, the remaining pods may be spread less evenly than all pods were, or more.</summary>
     private static List<V1Pod> PodsThatStay(IEnumerable<V1Pod> pods, DeploymentNeeds needs)
     {
-        var declared = needs.Sizes
-            .SelectMany(set => Enumerable.Range(0, set.Value).Select(ordinal => $"{set.Key}-{ordinal}")).ToHashSet();
+        var declared = needs.Sizes.SelectMany(set => StatefulSetPods.Names(set.Key, set.Value)).ToHashSet();
         return [.. pods.Where(pod => declared.Contains(pod.Name()))];
     }
 

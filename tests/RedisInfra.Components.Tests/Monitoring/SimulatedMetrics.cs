@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Memory;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -155,7 +156,7 @@ internal sealed class SimulatedMetrics
         AddVolumeAndCertificate("data-cache-0");
         Add("cache-metrics", "cache-0", "", 1000, "leader_uptime");
         Add("cache-metrics", "cache-0", "", 2, "synced_followers");
-        foreach (var pod in Naming.Pods("cache", 3))
+        foreach (var pod in StatefulSetPods.Names("cache", 3))
         {
             Add("cache-metrics", pod, "", 1, "up");
             Add("cache-metrics", pod, "", 3, "quorum_size");
@@ -169,7 +170,7 @@ internal sealed class SimulatedMetrics
     {
         AddShard(name, name, replicas);
         var job = $"{name}-sentinel-metrics";
-        foreach (var pod in Naming.Pods($"{name}-sentinel", 3))
+        foreach (var pod in StatefulSetPods.Names($"{name}-sentinel", 3))
         {
             Add(job, pod, "", 1, "up", "redis_up");
             Add(job, pod, "", 3, "redis_sentinel_master_ok_sentinels");
@@ -181,7 +182,7 @@ internal sealed class SimulatedMetrics
     private void AddShard(string component, string shard, int replicas)
     {
         var job = $"{component}-metrics";
-        var pods = Naming.Pods(shard, 1 + replicas);
+        var pods = StatefulSetPods.Names(shard, 1 + replicas);
         AddServer(component, pods[0], "master");
         Add(job, pods[0], "", replicas, "redis_connected_slaves");
         Add(job, pods[0], "", 0, "redis_master_repl_offset", "redis_replica_resyncs_full");

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Health.Declared;
 
@@ -46,8 +47,7 @@ public sealed record DeclaredObject(string Kind, string Name)
     internal bool HasFixedPodNames => Kind == Kinds.StatefulSet && Replicas is not null;
 
     /// <summary>The names of the pods of a StatefulSet with a declared size; otherwise empty.</summary>
-    public IEnumerable<string> PodNames =>
-        Kind == Kinds.StatefulSet ? Enumerable.Range(0, Replicas ?? 0).Select(ordinal => $"{Name}-{ordinal}") : [];
+    public IEnumerable<string> PodNames => Kind == Kinds.StatefulSet ? StatefulSetPods.Names(Name, Replicas ?? 0) : [];
 
     /// <summary>Whether a pod with these labels matches the selector.</summary>
     public bool Selects(IReadOnlyDictionary<string, string> labels) =>
