@@ -11,6 +11,7 @@ internal static partial class PreviewEffects
     private const string ConfigMap = "kubernetes:core/v1:ConfigMap";
     private const string Secret = "kubernetes:core/v1:Secret";
     private const string DataImportCheck = $"{OwnTypePrefix}DataImportCheck";
+    private const string ServerPod = "server pod";
     private const int MaxRestartReasons = 4;
 
     /// <param name="observed">Effects that were found before the preview.</param>
@@ -84,27 +85,36 @@ internal static partial class PreviewEffects
         var restarts = WorkloadRestart.In(preview).Where(restart => restart.Role != "exporter");
         foreach (var workloads in restarts.GroupBy(restart => restart.Deployment))
         {
-            var pod = workloads.Select(workload => workload.Role).Distinct().ToList() switch
-            {
-                ["proxy"] => "proxy pod",
-                ["sentinel"] => "Sentinel pod",
-                _ => "pod",
-            };
-            var pods = workloads.Sum(workload => workload.Count);
-            var restart = pods switch
-            {
-                0 => $"its {pod}s restart",
-                1 => $"1 {pod} restarts",
-                _ => $"{Amounts.Count(pods, pod)} restart",
-            };
-
             // Names with a slash are mostly our annotations, which only have the digests of other changes.
             var reasons = workloads.SelectMany(workload => workload.Reasons).Where(name => !name.Contains('/'))
                 .Distinct().Take(MaxRestartReasons).DefaultIfEmpty("annotations");
-            var summary = $"{restart}, because of {string.Join(", ", reasons)}";
+            var summary = $"{CountRestarts(workloads)}, because of {string.Join(", ", reasons)}";
             string[] parts = [summary, .. orders[workloads.Key]];
             yield return new PreviewEffect(EffectKind.Restart, workloads.Key, string.Join("; ", parts));
         }
+    }
+
+    /// <summary>"2 proxy pods restart", or "5 pods restart (3 server pods, 2 proxy pods)".</summary>
+    private static string CountRestarts(IEnumerable<WorkloadRestart> workloads)
+    {
+        var counts = workloads.AggregateBy(NounOf, seed: 0, (sum, workload) => sum + workload.Count).ToList();
+        var pods = counts.Sum(count => count.Value);
+        var pod = counts is [{ Key: not ServerPod } only] ? only.Key : "pod";
+        var byRole = Amounts.List(counts.Select(count => Amounts.Count(count.Value, count.Key)));
+        return pods switch
+        {
+            0 => $"its {pod}s restart",
+            1 => $"1 {pod} restarts",
+            _ when counts.Count == 1 => $"{Amounts.Count(pods, pod)} restart",
+            _ => $"{Amounts.Count(pods, pod)} restart ({byRole})",
+        };
+
+        static string NounOf(WorkloadRestart workload) => workload.Role switch
+        {
+            "proxy" => "proxy pod",
+            "sentinel" => "Sentinel pod",
+            _ => ServerPod,
+        };
     }
 
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps)

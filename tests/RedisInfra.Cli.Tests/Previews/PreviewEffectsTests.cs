@@ -51,15 +51,21 @@ public sealed class PreviewEffectsTests
     [InlineData("exporter", null)]
     public void In_PodsWithoutData_AreNamed_AndAnExporterIsNoEffect(string role, string? expected)
     {
-        _preview.AddChild("update", "kubernetes:apps/v1:Deployment", "orders-0", Running("a"), Running("b"));
+        AddNewImage(role);
 
         Assert.Equal(expected, Lines().SingleOrDefault());
+    }
 
-        string Running(string image) => $$"""
-            { "spec": { "replicas": 2, "template": {
-              "metadata": { "labels": { "app.kubernetes.io/component": "{{role}}" } },
-              "spec": { "containers": [{ "image": "{{image}}" }] } } } }
-            """;
+    [Fact]
+    public void In_PodsOfSeveralRoles_CountsEachRole()
+    {
+        AddNewImage("node");
+        AddNewImage("sentinel");
+        AddNewImage("proxy");
+
+        Assert.Equal(
+            ["restart: orders: 6 pods restart (2 server pods, 2 Sentinel pods, 2 proxy pods), because of image"],
+            Lines());
     }
 
     [Fact]
@@ -348,6 +354,17 @@ public sealed class PreviewEffectsTests
           "spec": { "replicas": {{replicas}},
           "template": { "spec": { "containers": [{ "image": "{{image}}" }] } } } }
         """;
+
+    private void AddNewImage(string role)
+    {
+        _preview.AddChild("update", "kubernetes:apps/v1:Deployment", $"orders-{role}", Running("a"), Running("b"));
+
+        string Running(string image) => $$"""
+            { "spec": { "replicas": 2, "template": {
+              "metadata": { "labels": { "app.kubernetes.io/component": "{{role}}" } },
+              "spec": { "containers": [{ "image": "{{image}}" }] } } } }
+            """;
+    }
 
     private void AddRemovalWithBackups(string spec)
     {
