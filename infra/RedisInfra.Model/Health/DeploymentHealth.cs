@@ -45,8 +45,18 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         // The placement of groups that the update reshapes no longer matters. Otherwise the new settings decide.
         var redundancy = last.HasSameGroupsAs(target) ? target.Redundancy : null;
         var compared = last.WithoutServicesGivenUpBy(target).With(existing) with { Redundancy = redundancy };
+        compared = compared with { Objects = [.. compared.Objects.Select(WithoutAbandonedSize)] };
         var health = Evaluate(compared, observation);
         return health with { Findings = health.Findings.RemoveAll(IsRolledBack) };
+
+        // An interrupted update may have declared a size that the workload never got, and that is given up now.
+        DeclaredObject WithoutAbandonedSize(DeclaredObject declared)
+        {
+            var size = target.OfKind(declared.Kind).FirstOrDefault(next => next.Name == declared.Name)?.Replicas;
+            var found = observation.Find(declared.Kind, declared.Name);
+            var hasTargetSize = size is not null && found is { IsScaledByPulumi: true } && found.Replicas == size;
+            return hasTargetSize ? declared with { Replicas = size } : declared;
+        }
 
         // The pods that an unfinished scale-in or stop was about to remove may be declared again.
         bool IsRolledBack(Finding finding)

@@ -165,6 +165,19 @@ public sealed class OutsideChangeTests
         Assert.NotEmpty(DeploymentHealth.EvaluateBeforeUpdate(last, last, _cache.Seen).Findings);
     }
 
+    /// <summary>The preflight records the new size before the StatefulSet gets it.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(5)]
+    public void EvaluateBeforeUpdate_SizeThatWasNeverAppliedIsRolledBack_FindsNothing(int abandoned)
+    {
+        var last = new TestDeployment(abandoned).Declared;
+        var running = new TestDeployment(replicas: 3);
+
+        Assert.Empty(DeploymentHealth.EvaluateBeforeUpdate(last, running.Declared, running.Seen).Findings);
+        Assert.NotEmpty(DeploymentHealth.EvaluateBeforeUpdate(last, last, running.Seen).Findings);
+    }
+
     [Theory]
     [InlineData("aaaa-aaaa-aaaa-aaaa", false)]
     [InlineData("bbbb-bbbb-bbbb-bbbb", true)]
