@@ -33,6 +33,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         var pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name });
         var spec = new RolloutSpec(scope.Name, pods, [.. sets.Select(set => set.Name)], pace.MaxUnavailable)
         {
+            Sizes = sets.ToDictionary(set => set.Name, set => set.Pods.Count),
             Moves = MayMovePods(scope) ? moves : null,
             PodsAreShards = pace.PodsAreShards ? true : null,
         };

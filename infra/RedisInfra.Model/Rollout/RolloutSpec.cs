@@ -9,6 +9,9 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="MaxUnavailable">The most shards that restart a pod at the same time.</param>
 public sealed record RolloutSpec(string Deployment, string Pods, ImmutableArray<string> Workloads, int MaxUnavailable)
 {
+    /// <summary>The declared number of pods of each StatefulSet, by its name; null without StatefulSets.</summary>
+    public IReadOnlyDictionary<string, int>? Sizes { get; init; }
+
     /// <summary>The pods that move if they share a node or zone needlessly; null if no pod moves.</summary>
     public MovedPods? Moves { get; init; }
 

@@ -86,6 +86,24 @@ internal sealed record RolloutObservation(
     public bool HasDrifted => Find(IsDue).Length > 0
         || Find((pod, set) => ForecastFor(pod).RestartsOnRevert(pod, KubeModels.ToJson(set)) is true).Length > 0;
 
+    /// <summary>Leaves out the pods that a scale-in removes before the Rollout runs, for a preview.</summary>
+    public RolloutObservation AfterScaleIn()
+    {
+        var sets = AllSets.Select(Shrunk).ToList();
+        var removed = AllSets.SelectMany(set => set.PodNames()).Except(sets.SelectMany(set => set.PodNames()));
+        return new(Inputs, sets, [.. AllPods.ExceptBy(removed, pod => pod.Name())], Revisions, Support);
+
+        V1StatefulSet Shrunk(V1StatefulSet set)
+        {
+            if (Inputs.Spec.Sizes?.TryGetValue(set.Name(), out var size) is not true || size >= set.Size())
+                return set;
+
+            var shrunk = KubeModels.ToJson(set).As<V1StatefulSet>();
+            shrunk.Spec.Replicas = size;
+            return shrunk;
+        }
+    }
+
     /// <summary>The pods with this forecast, for a preview, in which the StatefulSets aren't updated yet.</summary>
     /// <param name="last">The template of the last update; null if it isn't known.</param>
     public ImmutableArray<RolloutPod> Foresee(Forecast forecast, DeclaredPod? last) =>

@@ -41,7 +41,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             async deadline =>
             {
                 var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
-                var observed = await pods.ObserveAsync(deadline);
+                var observed = (await pods.ObserveAsync(deadline)).AfterScaleIn();
                 if (observed.Orphans is [_, ..] orphans)
                 {
                     await log.InfoAsync(change.Urn, EffectKind.Restart,

@@ -25,6 +25,16 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Preview_ScaleInLeavesOnePodOnTheNode_NamesNoMove()
+    {
+        CrowdShard(scheduledTo: "node-b");
+
+        await MoveAsync(preview: true, Shrinking("cache-0"));
+
+        Assert.DoesNotContain(_engine.Lines, line => line.Message.StartsWith("restart to move"));
+    }
+
+    [Fact]
     public async Task Update_SchedulerPutsThePodBack_WarnsAndNeverTriesAgain()
     {
         CrowdShard(scheduledTo: "node-a");
@@ -108,13 +118,11 @@ public sealed partial class RolloutTests
         return pod;
     }
 
-    private Task MoveAsync(bool preview = false)
+    private Task MoveAsync(bool preview = false, RolloutSpec? spec = null)
     {
         PutAppliedDigest("cache-0", "same");
         PutAppliedDigest("cache-1", "same");
-        var spec = new RolloutSpec("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], 1);
-        var inputs = Bags.Declare(spec with { Moves = MovedPods.Shards })
-            .Add("workloads", Bags.Map(("cache-0", new("same")), ("cache-1", new("same"))));
+        var inputs = Inputs("same", (spec ?? s_spec) with { Moves = MovedPods.Shards });
         return _provider.Update(
             new UpdateRequest(s_urn, "prod/cache", inputs, inputs, TimeSpan.Zero, [], preview, inputs),
             CancellationToken.None);

@@ -15,6 +15,9 @@ namespace RedisInfra.Provider.Tests.Rollout;
 public sealed partial class RolloutTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Rollout::cache-rollout");
+    private static readonly RolloutSpec s_spec =
+        new("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], MaxUnavailable: 1);
+
     private readonly FakeEngine _engine = new();
     private readonly FakeKubernetes _cluster = new();
     private readonly List<string> _restarted = [];
@@ -178,6 +181,19 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Preview_StatefulSetAlsoShrinks_LeavesOutThePodsThatAreRemoved()
+    {
+        PutSet("cache-0", "old");
+        PutSet("cache-1", "old");
+        PutAppliedDigest("cache-0", "same");
+        PutAppliedDigest("cache-1", "1");
+
+        await UpdateAsync(preview: true, Inputs("2", Shrinking("cache-1")));
+
+        Assert.Contains(_engine.Lines, line => line.Message.StartsWith("restart order: cache-1-0 (master); "));
+    }
+
+    [Fact]
     public async Task Preview_AnInterruptedChangeIsReverted_NamesThePodsThatHaveIt()
     {
         PutSet("cache-0", "old");
@@ -261,9 +277,11 @@ public sealed partial class RolloutTests
             _outputs = response.Outputs!.ToImmutableDictionary();
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(string digest) => Bags
-        .Declare(new RolloutSpec("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], 1))
-        .Add("workloads", Bags.Map(("cache-0", new("same")), ("cache-1", new(digest))));
+    private static ImmutableDictionary<string, PropertyValue> Inputs(string digest, RolloutSpec? spec = null) =>
+        Bags.Declare(spec ?? s_spec).Add("workloads", Bags.Map(("cache-0", new("same")), ("cache-1", new(digest))));
+
+    private static RolloutSpec Shrinking(string set) =>
+        s_spec with { Sizes = new Dictionary<string, int> { [set] = 1 } };
 
     private void PutSet(string name, string revision) => _cluster.Objects[$"StatefulSet prod/{name}"] =
         JsonNode.Parse($$$"""

@@ -387,6 +387,7 @@ spec:
   maxUnavailable: 1
   moves: shards
   pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  sizes: {cache-0: 2, cache-1: 2, cache-2: 2}
   workloads: [cache-0, cache-1, cache-2]
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---

@@ -711,6 +711,7 @@ spec:
   maxUnavailable: 1
   moves: servers
   pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  sizes: {cache: 3, cache-sentinel: 3}
   workloads: [cache, cache-sentinel]
 workloads: {cache: (digest), cache-sentinel: (digest)}
 ---

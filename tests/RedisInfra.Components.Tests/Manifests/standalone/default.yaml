@@ -248,7 +248,7 @@ allowsLoss: false
 checkedPods: []
 generations: {cache: 0}
 kubernetes: {namespace: default, deployment: cache}
-spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache]}
+spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', sizes: {cache: 1}, workloads: [cache]}
 workloads: {cache: (digest)}
 ---
 # Service cache-nodes

@@ -494,6 +494,7 @@ spec:
   maxUnavailable: 1
   pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
   podsAreShards: true
+  sizes: {cache-main: 3}
   workloads: [cache-main]
 workloads: {cache-main: (digest)}
 ---

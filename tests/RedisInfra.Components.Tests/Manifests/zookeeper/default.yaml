@@ -218,7 +218,13 @@ allowsLoss: false
 checkedPods: []
 generations: {zk: 0}
 kubernetes: {namespace: default, deployment: zk}
-spec: {deployment: zk, maxUnavailable: 1, moves: servers, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
+spec:
+  deployment: zk
+  maxUnavailable: 1
+  moves: servers
+  pods: app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra
+  sizes: {zk: 3}
+  workloads: [zk]
 workloads: {zk: (digest)}
 ---
 # Service zk-servers
