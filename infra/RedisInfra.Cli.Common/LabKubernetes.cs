@@ -29,18 +29,11 @@ internal static class LabKubernetes
     /// <exception cref="DiagnosticException">RI6063: the programs weren't found and couldn't be installed.</exception>
     public static async Task LinkAsync(string home, ToolInstaller installer, CancellationToken cancellationToken)
     {
-        var bin = Directory.CreateDirectory(Path.Combine(home, "bin")).FullName;
+        var bin = Path.Combine(home, "bin");
         var links = Tool.Programs.Select(program => Path.Combine(bin, program)).ToList();
         if (links.All(link => new FileInfo(link).LinkTarget is not null && SearchPath.IsExecutable(link)))
             return;
 
-        var programs = await installer.FindAsync(Tool, cancellationToken);
-        // Skip a program that is its own link, which happens if the folder of the links is on the PATH.
-        foreach (var (link, program) in links.Zip(programs).Where(pair => pair.First != pair.Second))
-        {
-            // Create a temporary link and rename it, because another process may be creating the same link.
-            var unfinished = File.CreateSymbolicLink($"{link}.{Path.GetRandomFileName()}", program);
-            File.Move(unfinished.FullName, link, overwrite: true);
-        }
+        SearchPath.Link(await installer.FindAsync(Tool, cancellationToken), bin);
     }
 }

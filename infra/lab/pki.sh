@@ -5,9 +5,10 @@ NEW_KEY=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)
 
 # make_certificate NAME SUBJECT [OPTION...]: NAME.crt is written last, so an interrupted run starts again
 make_certificate() {
-  local file=$PKI/$1
+  local file=$PKI/$1 output
   [ -s "$file.crt" ] && return 0
-  openssl req -x509 "${NEW_KEY[@]}" -keyout "$file.key" -out "$file.new" -days 3650 -subj "$2" "${@:3}" 2> /dev/null
+  output=$(openssl req -x509 "${NEW_KEY[@]}" -keyout "$file.key" -out "$file.new" -days 3650 -subj "$2" "${@:3}" 2>&1) \
+    || refuse RI6006 1 "openssl couldn't create the certificate $1: $output"
   mv "$file.new" "$file.crt"
 }
 

@@ -30,6 +30,23 @@ internal static partial class SearchPath
         }
     }
 
+    /// <summary>Creates a link to each program in the folder, in their order.</summary>
+    public static void Link(IEnumerable<string> programs, string folder)
+    {
+        var links = Directory.CreateDirectory(folder).FullName;
+        foreach (var program in programs)
+        {
+            // A program is its own link if the folder is on the PATH.
+            var link = Path.Combine(links, Path.GetFileName(program));
+            if (link == program)
+                continue;
+
+            // Create a temporary link and rename it, because another process may be creating the same link.
+            var unfinished = File.CreateSymbolicLink($"{link}.{Path.GetRandomFileName()}", program);
+            File.Move(unfinished.FullName, link, overwrite: true);
+        }
+    }
+
     /// <summary>Null if the program fails, takes too long, or prints no version.</summary>
     public static async Task<Version?> VersionAsync(Tool tool, string program, CancellationToken cancellationToken)
     {

@@ -69,6 +69,24 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         throw outcome == InstallOutcome.Unavailable ? new UnreachableException(error) : new DiagnosticException(error);
     }
 
+    /// <summary>
+    /// The PATH with the tool's programs. It doesn't get the programs of the tool's dependencies, which would hide the
+    /// system's: conda-forge's Redis brings an openssl that can't find its configuration once the folder is renamed.
+    /// </summary>
+    /// <inheritdoc cref="FindAsync" path="/exception"/>
+    public async Task<string?> PathWithAsync(Tool tool, CancellationToken cancellationToken)
+    {
+        var path = variable("PATH");
+        var programs = await FindAsync(tool, cancellationToken);
+        if (programs.SequenceEqual(tool.Programs.Select(program => SearchPath.Find(path, program))))
+            return path;
+
+        // Beside the folder bin, because start scripts find their files relative to themselves.
+        var links = Path.Combine(HomeOf(tool), "links");
+        SearchPath.Link(programs, links);
+        return $"{links}{Path.PathSeparator}{path}";
+    }
+
     /// <summary>The folder of the tool's installation, which may not exist yet.</summary>
     public string HomeOf(Tool tool) => Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
 

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Runner.Testing;
 
@@ -44,15 +45,30 @@ public sealed class TestToolsTests : IDisposable
         Assert.Empty(_machine.Files);
     }
 
-    private async Task<IReadOnlyList<string>> FindRedisAsync(string packagedVersion)
+    [Fact]
+    public async Task PathWith_InstallationHasProgramsOfDependencies_DoesNotHideTheSystems()
     {
-        var packaged = await _machine.AddAsync("packaged", $"echo {packagedVersion}");
-        return await _machine.Installer.FindAsync(TestTools.Redis with { FromSystem = LinkAsync }, _machine.Token);
+        var openssl = await _machine.AddAsync("openssl", "exit 0");
+        var redis = await PackagedRedisAsync("7.0.15", dependencies: "openssl");
+
+        var path = await _machine.Installer.PathWithAsync(redis, _machine.Token);
+
+        Assert.All(redis.Programs, program => Assert.StartsWith(_machine.Cache, SearchPath.Find(path, program)));
+        Assert.Equal(openssl, SearchPath.Find(path, "openssl"));
+    }
+
+    private async Task<IReadOnlyList<string>> FindRedisAsync(string packagedVersion) =>
+        await _machine.Installer.FindAsync(await PackagedRedisAsync(packagedVersion), _machine.Token);
+
+    private async Task<Tool> PackagedRedisAsync(string version, params string[] dependencies)
+    {
+        var packaged = await _machine.AddAsync("packaged", $"echo {version}");
+        return TestTools.Redis with { FromSystem = LinkAsync };
 
         Task LinkAsync(string folder, CancellationToken cancellationToken)
         {
             Directory.CreateDirectory($"{folder}/bin");
-            foreach (var program in TestTools.Redis.Programs)
+            foreach (var program in TestTools.Redis.Programs.Concat(dependencies))
                 File.CreateSymbolicLink($"{folder}/bin/{program}", packaged);
             return Task.CompletedTask;
         }

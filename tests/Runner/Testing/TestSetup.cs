@@ -92,10 +92,8 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
     {
         try
         {
-            var programs = await ToolInstaller.Create(console.WriteLine).FindAsync(tool, cancellationToken);
-            var path = Environment.GetEnvironmentVariable("PATH");
-            if (SearchPath.Find(path, tool.Programs[0]) != programs[0])
-                Environment.SetEnvironmentVariable("PATH", $"{Path.GetDirectoryName(programs[0])}:{path}");
+            var path = await ToolInstaller.Create(console.WriteLine).PathWithAsync(tool, cancellationToken);
+            Environment.SetEnvironmentVariable("PATH", path);
             return null;
         }
         catch (DiagnosticException missing)

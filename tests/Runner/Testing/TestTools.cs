@@ -7,7 +7,7 @@ internal static class TestTools
 {
     public static Tool Redis { get; } = new Tool("redis", new(8, 8, 0))
     {
-        Programs = ["redis-server", "redis-cli"],
+        Programs = ["redis-server", "redis-cli", "redis-benchmark", "redis-check-rdb"],
         Packages = ["redis-server"],
         Oldest = new(7, 0),
         VersionArgument = "--version",
