@@ -1,3 +1,4 @@
+using System.Formats.Tar;
 using System.IO.Compression;
 using System.Reflection.PortableExecutable;
 using System.Text;
@@ -77,6 +78,25 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
 
     [Fact]
     public void Dashboard_Always_IsInTheRelease() => Assert.True(File.Exists(release.Dashboard));
+
+    /// <summary>The headers are those of Mach-O for ARM64, of 64-bit ELF, and of Windows' programs.</summary>
+    [Theory]
+    [InlineData("darwin-arm64", "CFFAEDFE0C000001")]
+    [InlineData("linux-amd64", "7F454C4602")]
+    [InlineData("windows-amd64", "4D5A")]
+    public void Program_IsBuiltForThePlatformInItsName(string platform, string header)
+    {
+        var archives = Directory.GetFiles(release.Programs, $"*-{platform}.tar.gz");
+
+        Assert.NotEmpty(archives);
+        Assert.All(archives, archive =>
+        {
+            using var tar = new TarReader(new GZipStream(File.OpenRead(archive), CompressionMode.Decompress));
+            var found = new byte[header.Length / 2];
+            tar.GetNextEntry()!.DataStream!.ReadExactly(found);
+            Assert.Equal(header, Convert.ToHexString(found));
+        });
+    }
 
     /// <summary>It prints its port, and ends because no engine is at that address.</summary>
     [Fact]
