@@ -39,6 +39,27 @@ public sealed class DriftCheckTests
         Assert.StartsWith("RI4906 StatefulSet cache: ", effect.Text);
     }
 
+    /// <summary>An interrupted update has declared five pods, but the state still has four.</summary>
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void From_SizeIsOnlyInTheDeclaration_NeedsARefreshIfItWasSetByHand(bool isByPulumi, bool needsRefresh)
+    {
+        var state = StateDocument.Parse("""{ "spec": { "replicas": 4 } }""");
+        var declared = s_applied with { Replicas = 5, Applied = new(state, state) };
+        var live = StateDocument.Parse("""{ "spec": { "replicas": 5 } }""");
+        var found = new ObservedObject(declared.Kind, declared.Name, "u", live)
+        {
+            Replicas = 5,
+            IsScaledByPulumi = isByPulumi,
+        };
+
+        var check = DriftCheck.From("cache", new([declared]), new(DateTimeOffset.UnixEpoch) { Objects = [found] });
+
+        Assert.Equal(needsRefresh, check.Outdated.Contains("StatefulSet cache"));
+        Assert.Equal(needsRefresh, check.Effects.Any(effect => effect.Text.Contains("spec.replicas")));
+    }
+
     [Fact]
     public void From_ImmutableFieldDiffers_IsRefused() =>
         Assert.Equal("RI4908", Assert.Single(Check(s_applied, Manifest.Replace("peers", "other")).Refusals).Code);

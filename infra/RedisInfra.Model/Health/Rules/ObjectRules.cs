@@ -192,7 +192,7 @@ internal static class ObjectRules
     private static Finding? ChangeSince(AppliedObject applied, DeclaredObject declared, ObservedObject found)
     {
         var changes = new FieldChanges(applied, found.Content);
-        var paths = changes.Paths.Where(path => !IsExempt(declared, path)).ToList();
+        var paths = changes.Paths.Where(path => !IsExempt(declared, found, path)).ToList();
         if (paths.Find(path => IsImmutable(found.Kind, path)) is { } immutable)
             return NeedsReplacement(found, immutable);
         if (paths.Count > 0)
@@ -216,12 +216,17 @@ internal static class ObjectRules
     }
 
     /// <summary>Whether another rule reports a change of the field, or the field is allowed to change.</summary>
-    private static bool IsExempt(DeclaredObject declared, string path) =>
-        path is "spec.replicas" or "spec.suspend" or "spec.paused"
+    private static bool IsExempt(DeclaredObject declared, ObservedObject found, string path) =>
+        path is "spec.suspend" or "spec.paused"
+        || (path is "spec.replicas" && !IsScaledByHandAsDeclared(declared, found))
         || (declared.Selector is not null && path.StartsWith("spec.selector", StringComparison.Ordinal))
         // Kubernetes and storage drivers change the size and the binding of volumes.
         || path.StartsWith("spec.resources", StringComparison.Ordinal)
         || path.StartsWith("spec.claimRef", StringComparison.Ordinal);
+
+    /// <summary>An interrupted update may have declared a size that Pulumi's state has never had.</summary>
+    private static bool IsScaledByHandAsDeclared(DeclaredObject declared, ObservedObject found) =>
+        found.Replicas == declared.Replicas && !found.IsScaledByPulumi;
 
     private static bool IsImmutable(string kind, string path) => kind switch
     {
