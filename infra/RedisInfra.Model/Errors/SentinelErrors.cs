@@ -29,7 +29,7 @@ public static class SentinelErrors
         "RI3505",
         Text: "The Sentinels have different quorums, or a quorum is greater than their number.",
         Cause: "",
-        Remedy: "Set the same valid quorum on each Sentinel with SENTINEL SET.");
+        Remedy: "Run `redisinfra up`, which gives each Sentinel the declared quorum.");
 
     public static readonly DiagnosticDescriptor FewSentinels = new(
         "RI3506",
