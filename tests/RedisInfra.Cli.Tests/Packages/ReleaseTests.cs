@@ -79,7 +79,7 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
     [Fact]
     public void Dashboard_Always_IsInTheRelease() => Assert.True(File.Exists(release.Dashboard));
 
-    /// <summary>The headers are those of Mach-O for ARM64, of 64-bit ELF, and of Windows' programs.</summary>
+    /// <summary>The first bytes of a program identify its format: Mach-O for ARM64, 64-bit ELF, or PE.</summary>
     [Theory]
     [InlineData("darwin-arm64", "CFFAEDFE0C000001")]
     [InlineData("linux-amd64", "7F454C4602")]
