@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
-using RedisInfra.Components;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -16,12 +15,11 @@ internal static class Programs
     public const string Stacks = "redisinfra-stacks";
     private const string Provider = "pulumi-resource-redisinfra";
 
-    /// <summary>The kind, name and version of each plugin.</summary>
-    private static readonly (string Kind, string Name, string Version)[] s_plugins =
-    [
-        ("language", "dotnet", "0.1.0"), ("resource", "kubernetes", "4.34.2"), ("resource", "random", "4.21.6"),
-        ("resource", "redisinfra", PackageRelease.Version),
-    ];
+    /// <summary>The version in the names of the plugins' folders, above all that a state or a program names.</summary>
+    private const string AnyVersion = "9999.0.0";
+
+    private static readonly (string Kind, string Name)[] s_plugins =
+        [("language", "dotnet"), ("resource", "kubernetes"), ("resource", "random"), ("resource", "redisinfra")];
 
     /// <summary>False in the release's single file, from which no other program can be started.</summary>
     public static bool AreInstalled => File.Exists(Path.Combine(AppContext.BaseDirectory, $"{Provider}.dll"));
@@ -51,10 +49,10 @@ internal static class Programs
     public static string PrepareStandInHome()
     {
         var home = Path.Combine(Repository.Clone is { } clone ? $"{clone}/infra/stand-ins/obj" : Cache, "home");
-        foreach (var (kind, name, version) in s_plugins)
+        foreach (var (kind, name) in s_plugins)
         {
             Action<string, string> write = Repository.Clone is null ? WriteScript : WriteLink;
-            write(Path.Combine(home, "plugins", $"{kind}-{name}-v{version}"), $"pulumi-{kind}-{name}");
+            write(Path.Combine(home, "plugins", $"{kind}-{name}-v{AnyVersion}"), $"pulumi-{kind}-{name}");
         }
 
         return home;

@@ -31,6 +31,8 @@ internal static class PulumiEnvironment
             var home = Programs.PrepareStandInHome();
             variables[Home] = home;
             variables["PULUMI_IGNORE_AMBIENT_PLUGINS"] = "true";
+            // Pulumi then accepts a plugin with a higher version, so one plugin serves the states of all versions.
+            variables["PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH"] = "true";
             variables["PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION"] = "true";
             variables["PULUMI_SKIP_UPDATE_CHECK"] = "true";
             if (CurrentLogin(login) is null)

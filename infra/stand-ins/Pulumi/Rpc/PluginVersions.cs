@@ -1,8 +1,7 @@
 namespace Pulumi.Rpc;
 
 /// <summary>
-/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them. The
-/// official SDKs in examples/typescript ask for exactly these versions.
+/// The versions of the official providers that have stand-ins. Resources ask for them and the plugins report them.
 /// </summary>
 internal static class PluginVersions
 {
