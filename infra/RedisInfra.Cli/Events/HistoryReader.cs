@@ -7,6 +7,7 @@ using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Events;
@@ -90,7 +91,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
 
         var reply = await location.CallAsync(client, PodAgent.From(pod), new AgentCall.ListEvents(), cancellationToken);
         if (reply.History is null)
-            return history with { Failure = PodAgent.IsDown(pod) ? "the agent doesn't run" : reply.Message };
+            return history with { Failure = PodAgent.IsDown(pod) ? "the agent doesn't run" : reply.WhyIncomplete };
         return history with { Recorded = reply.History, VolumeProblem = reply.Message == "" ? null : reply.Message };
     }
 }

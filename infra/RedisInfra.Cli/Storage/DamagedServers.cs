@@ -68,7 +68,9 @@ internal static class DamagedServers
 
     private static Diagnostic? Finding(PodLocation location, string pod, AgentReply reply)
     {
-        var obstacle = reply.Status is null ? reply.Message : reply.Status.CheckObstacle ?? reply.Health?.DiskError;
+        var obstacle = reply.Status is null
+            ? reply.WhyIncomplete
+            : reply.Status.CheckObstacle ?? reply.Health?.DiskError;
         if (obstacle is not null)
         {
             return CommandLineErrors.ServerNotChecked.At(

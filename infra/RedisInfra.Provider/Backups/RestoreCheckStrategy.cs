@@ -9,6 +9,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Shared;
@@ -158,7 +159,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         foreach (var (pod, reply) in replies)
         {
             if (reply.Server is not { } report)
-                unreachable.Add((pod, reply.Message));
+                unreachable.Add((pod, reply.WhyIncomplete));
             else if (InfoText.Parse(report.Info).KeyCount is > 0 and var keys)
                 serversWithKeys.Add($"{pod} has {Amounts.Count(keys, "key")}");
         }

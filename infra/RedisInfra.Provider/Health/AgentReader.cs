@@ -124,12 +124,12 @@ internal sealed class AgentReader(
     private ObservedPod WithReply(ObservedPod pod, AgentReply reply, bool findsDrift)
     {
         if (reply.Health is null)
-            return Failed(pod, $"its agent says: {reply.Message}");
+            return Failed(pod, reply.Message is "" ? reply.WhyIncomplete : $"its agent says: {reply.Message}");
 
         pod = pod with { Agent = reply };
         if (!findsDrift || reply.Health.ClientError is not null)
             return pod;
-        return reply.Drift is { } changes ? pod with { ManualChanges = changes } : Failed(pod, reply.Message);
+        return reply.Drift is { } changes ? pod with { ManualChanges = changes } : Failed(pod, reply.WhyIncomplete);
     }
 
     private ObservedPod Failed(ObservedPod pod, string reason) =>

@@ -214,7 +214,7 @@ internal sealed class RolloutPods(ProviderEnvironment environment, SpecInputs<Ro
         if (container != ServerContainers.Redis)
             return known;
         var reply = await client.AskAgentAsync(pod, new AgentCall.Describe(), cancellationToken);
-        return known.With(reply.Server ?? throw new IOException(reply.Message));
+        return known.With(reply.Server ?? throw new IOException(reply.WhyIncomplete));
     }
 
     private KubeObjectRef AddressOf(string pod) => new("v1", "Pod", inputs.Kubernetes.Namespace, pod);

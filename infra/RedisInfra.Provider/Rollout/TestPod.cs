@@ -3,6 +3,7 @@ using k8s.Models;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Waiting;
@@ -32,7 +33,7 @@ internal sealed class TestPod(
             return (null, failure);
         if (reply.Server is { } server && DataSummary.From(server) is { Version: not null } summary)
             return (summary, null);
-        return (null, new(reply.Message));
+        return (null, new(reply.WhyIncomplete));
 
         Task<AgentReply> DescribeAsync(CancellationToken callCancellation) => isRedis
             ? client.AskAgentAsync(pod.As<V1Pod>(), new AgentCall.Describe(), callCancellation)

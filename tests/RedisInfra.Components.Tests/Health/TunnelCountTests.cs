@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -64,6 +65,23 @@ public sealed class TunnelCountTests
 
         Assert.Null(observation.Pods.Single(pod => pod.Name == "cache-a-0").AgentFailure);
         Assert.Single(tunnels, "cache-a-0");
+    }
+
+    /// <summary>An agent of another version answers the part of the call that it knows.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Observe_AnAgentLeavesOutAPartWithoutAMessage_StatusGivesAReason(bool hasHealth)
+    {
+        var stack = await FakeStack.DeployAsync("twemproxy", "shards: 1");
+        stack.Cluster.Agent = (pod, _) =>
+            stack.Servers.ReplyOf(pod) with { Drift = null, Health = hasHealth ? new() : null };
+
+        var (observation, _) = await ObserveAsync(stack, "twemproxy");
+
+        var declaration = stack.State["cache-last-check"].Inputs.Require<Declaration>("spec");
+        string.Join('\n', DeploymentHealth.Evaluate(declaration, observation).Findings)
+            .Says("couldn't be checked: its agent's reply lacks", "another version", "CHANGELOG.md");
     }
 
     private static async Task<(Observation, List<string> Tunnels)> ObserveAsync(

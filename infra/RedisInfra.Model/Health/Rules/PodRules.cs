@@ -185,11 +185,18 @@ internal static class PodRules
         return isElecting && roster.Declared.Any(other => other.Workload == pod.Workload && other.IsReady);
     }
 
-    private static Finding? AgentUnreachable(ObservedPod pod) => pod.AgentFailure is { } failure
-        ? Finding.About(
+    private static Finding? AgentUnreachable(ObservedPod pod)
+    {
+        if (pod.AgentFailure is not { } failure)
+            return null;
+
+        var remedy = failure.Reason == AgentReplies.OtherVersion
+            ? "Use the version that has deployed it, or follow the upgrade steps in CHANGELOG.md."
+            : null;
+        return Finding.About(
             pod.Name, HealthLevel.Unknown, HealthErrors.ServerUnchecked,
-            $"The server couldn't be checked: {failure.Reason.TrimEnd('.')}.")
-        : null;
+            $"The server couldn't be checked: {failure.Reason.TrimEnd('.')}.", remedy);
+    }
 
     /// <summary>A point in time in messages: "2026-03-01 14:05 UTC".</summary>
     public static string Format(DateTimeOffset time) =>
