@@ -19,6 +19,7 @@ using RedisInfra.Provider.Storage;
 using RedisInfra.Provider.Takeover;
 using RedisInfra.Provider.Twemproxy;
 using RedisInfra.Provider.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider;
 
@@ -102,7 +103,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task<CheckResponse> Check(CheckRequest request, CancellationToken cancellationToken)
     {
         var isNew = request.OldInputs.IsEmpty;
-        if (!isNew && StateFormat.Check(request.Name, request.Type, request.OldInputs) is { } refusal)
+        if (!isNew && CheckState(request) is { } refusal)
             return new CheckResponse { Inputs = request.NewInputs, Failures = [new CheckFailure("", $"{refusal}")] };
 
         var response = await ResourceFor(request.Type).CheckAsync(request, cancellationToken);
@@ -165,6 +166,14 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             return;
         using var stop = StopWithEngine(cancellationToken);
         await _guard.DeleteAsync(request, () => ResourceFor(request.Type).DeleteAsync(request, stop.Token), stop.Token);
+    }
+
+    private static Diagnostic? CheckState(CheckRequest request)
+    {
+        if (StateFormat.Check(request.Name, request.Type, request.OldInputs) is { } unreadable)
+            return unreadable;
+        var deployment = KubernetesSettings.In(request.OldInputs)?.Deployment;
+        return StateFormat.CheckAge(deployment ?? request.Name, request.OldInputs);
     }
 
     /// <summary>

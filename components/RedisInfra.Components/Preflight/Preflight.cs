@@ -37,6 +37,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input(Model.Health.Declared.Declaration.InputName)]
         public InputJson? Declaration { get; set; }
 
+        /// <summary>The resource of each object.</summary>
+        [Input(Model.Preflight.Owner.InputName)]
+        public InputJson? Owners { get; set; }
+
         /// <summary>The consent to revert changes from outside although that loses writes.</summary>
         [Input("allowDataLoss")]
         public Input<string>? AllowDataLoss { get; set; }

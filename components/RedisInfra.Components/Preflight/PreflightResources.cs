@@ -25,6 +25,7 @@ internal static class PreflightResources
         scope.Inventory.IsStopped = scope.Args.Stopped;
         scope.Inventory.StartTimeout = scope.Args.Pod.StartTimeout;
         args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
+        args.Owners = scope.Inventory.Owners.Apply(owners => SpecJson.Write(owners));
 
         if (scope.AllowDataLoss is { } consent)
             args.AllowDataLoss = consent;

@@ -8,6 +8,7 @@ using Pulumi.Kubernetes.Types.Inputs.Policy.V1;
 using RedisInfra.Model.Cost;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 
 namespace RedisInfra.Components;
 
@@ -30,14 +31,18 @@ internal sealed class Inventory
     private readonly Dictionary<string, int> _sizes = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
 
-    private Inventory()
+    private Inventory(Resource topComponent)
     {
+        Owners = Output.Create(ReadOwnersAsync(topComponent));
         Declaration = Output.Create(ReadAsync());
         Footprint = Output.Create(ReadFootprintAsync());
     }
 
     /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
     public Output<Declaration> Declaration { get; }
+
+    /// <summary>The resource of each object. The value arrives after <see cref="Complete"/>.</summary>
+    public Output<IReadOnlyDictionary<string, Owner>> Owners { get; }
 
     /// <summary>
     /// What the component costs and holds. The value arrives after <see cref="Complete"/>. It is always known, but some
@@ -66,7 +71,7 @@ internal sealed class Inventory
     /// <summary>The arguments of the Redis servers, one for each pool. They are set with the preflight.</summary>
     public IReadOnlyList<IRedisServer> Servers { get; set; } = [];
 
-    public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
+    public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, top => new(top));
 
     /// <summary>Records a child. It is registered as a transformation, but changes nothing.</summary>
     public ResourceTransformationResult? Add(ResourceTransformationArgs child)
@@ -122,7 +127,7 @@ internal sealed class Inventory
             // A Service that the deployment only keeps for its successor may lead anywhere.
             if (child.Options.IgnoreChanges.Contains("spec"))
                 continue;
-            foreach (var id in await IdsOfAsync(child).ConfigureAwait(false))
+            foreach (var id in await IdsOfAsync(child).ConfigureAwait(false) ?? [])
             {
                 var isElsewhere = id.Namespace.Length > 0 && id.Namespace != ownNamespace;
                 var declared = new DeclaredObject(id.Kind, id.Name) { Namespace = isElsewhere ? id.Namespace : null };
@@ -143,6 +148,20 @@ internal sealed class Inventory
             UnsupportedDirectives = await ReadUnsupportedDirectivesAsync().ConfigureAwait(false),
             StoppedPvcs = IsStopped ? [.. Costs.PvcNames] : null,
         };
+    }
+
+    private async Task<IReadOnlyDictionary<string, Owner>> ReadOwnersAsync(Resource topComponent)
+    {
+        await _namespace.Task.ConfigureAwait(false);
+        var owners = new SortedDictionary<string, Owner>(StringComparer.Ordinal);
+        foreach (var child in _children)
+        {
+            var ids = await IdsOfAsync(child).ConfigureAwait(false);
+            foreach (var (name, owner) in ChildOwners.Of(child, topComponent, ids))
+                owners[name] = owner;
+        }
+
+        return owners;
     }
 
     private async Task<IReadOnlyList<string>?> ReadUnsupportedDirectivesAsync()
@@ -188,11 +207,11 @@ internal sealed class Inventory
         static Output<PodSpecArgs> PodOf(Input<PodTemplateSpecArgs> template) => template.Apply(known => known.Spec!);
     }
 
-    /// <summary>An object whose name isn't known yet doesn't exist yet either.</summary>
-    private static async Task<ImmutableArray<ObjectId>> IdsOfAsync(ResourceTransformationArgs child)
+    /// <summary>Null for a child without objects. An object whose name isn't known yet doesn't exist yet.</summary>
+    private static async Task<ImmutableArray<ObjectId>?> IdsOfAsync(ResourceTransformationArgs child)
     {
         if (DeclaredObjects.ObjectsOf(child.Resource, child.Args) is not { } ids)
-            return [];
+            return null;
         return await Inputs.KnownValueAsync<ImmutableArray<ObjectId>>(ids).ConfigureAwait(false) ?? [];
     }
 

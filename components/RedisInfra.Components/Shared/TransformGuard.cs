@@ -26,9 +26,9 @@ internal static class TransformGuard
     private static readonly ConditionalWeakTable<Resource, ComponentScope> s_objects = [];
     private static readonly ConditionalWeakTable<Resource, ComponentScope> s_servers = [];
 
-    /// <summary>The options of a component, with a transformation that runs after the user's.</summary>
-    public static ComponentResourceOptions AddTo(ComponentResourceOptions? options) =>
-        ComponentResourceOptions.Merge(options ?? new(), new() { ResourceTransformations = { RunLast } });
+    /// <summary>The options of a component, with the transformations that run after the user's.</summary>
+    public static ComponentResourceOptions AddTo(ComponentResourceOptions? options) => ComponentResourceOptions.Merge(
+        options ?? new(), new() { ResourceTransformations = { RunLast, ChildOwners.RecordComponent } });
 
     /// <summary>
     /// Marks a child of a component. Users may give the component other children, which aren't guarded.

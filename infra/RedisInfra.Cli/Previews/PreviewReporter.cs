@@ -60,7 +60,11 @@ internal sealed class PreviewReporter(EffectKind[] failOn, FileInfo? markdown)
     public PreviewReport Review(PreviewDocument preview, PreviewReport known)
     {
         var effects = PreviewEffects.In(preview, known.Effects).ToLookup(IsUnwanted);
-        var refusals = Removals.RenamesIn(preview).Concat(Removals.UnpreparedReplacementsIn(preview)).ToList();
+        var refusals = Removals.RenamesIn(preview).ToList();
+        // A deployment with another parent looks like a rename, and moves all its objects.
+        if (refusals.Count == 0)
+            refusals.AddRange(MovedObjects.In(preview));
+        refusals.AddRange(Removals.UnpreparedReplacementsIn(preview));
         if (effects[true].Any())
         {
             var text = $"The preview shows these effects:\n    {string.Join("\n    ", effects[true])}\n";

@@ -32,6 +32,14 @@ public static class StateErrors
         Remedy: "Use the version of RedisInfra that has written the state, or adopt the deployment with a new state: "
             + "see docs/runbooks/lost-state.md.");
 
+    public static readonly DiagnosticDescriptor NeedsAdoption = new(
+        "RI5004",
+        Text: "The state has an object of the deployment under another resource than this version of RedisInfra "
+            + "declares it with.",
+        Cause: "Pulumi would delete objects that are still declared, together with their former resources.",
+        Remedy: "Follow the upgrade steps in CHANGELOG.md, which keep all keys and passwords: see "
+            + "docs/reference/compatibility.md#if-up-refuses-the-state.");
+
     public static readonly DiagnosticDescriptor WrongPassphrase = new(
         "RI5005",
         Text: "The passphrase that encrypts the secrets of the stack is missing or wrong.",

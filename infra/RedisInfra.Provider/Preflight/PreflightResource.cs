@@ -68,6 +68,8 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         // values of nested properties as nil.
         var findings = await _check.RunAsync(request.Urn, request.OldInputs, request.NewInputs, cancellationToken);
         failures.AddRange(findings.Select(finding => new CheckFailure("", finding.ToString())));
+        if (failures.Count == 0 && FindMovedObjects(request) is { } moved)
+            failures.Add(new CheckFailure("", $"{moved}"));
         if (failures.Count > 0)
             return bag;
 
@@ -116,6 +118,15 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         await new LeftoverObjects(environment, log)
             .DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
         await FormerSets.ReportPvcsAsync(environment, log, urn, inputs.Bag, cancellationToken);
+    }
+
+    private static Diagnostic? FindMovedObjects(CheckRequest request)
+    {
+        return OwnerRules.Check(
+            DeploymentNeeds.From(request.NewInputs).Subject, OwnersIn(request.OldInputs), OwnersIn(request.NewInputs));
+
+        static Dictionary<string, Owner> OwnersIn(PropertyBag inputs) =>
+            inputs.Read<Dictionary<string, Owner>>(Owner.InputName) ?? [];
     }
 
     /// <summary>In other languages than C#, each component is constructed alone, and can't see the others.</summary>

@@ -34,6 +34,7 @@ internal static class InputRecords
     {
         [SpecJson.InputName] = SpecTypeOf(schema, inputs),
         [Declaration.InputName] = typeof(Declaration),
+        [Owner.InputName] = typeof(Dictionary<string, Owner>),
         [FinalBackup.InputName] = typeof(FinalBackup[]),
         [Footprint.InputName] = typeof(Footprint),
         [KeptPvc.InputName] = typeof(KeptPvc[]),

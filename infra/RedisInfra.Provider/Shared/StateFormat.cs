@@ -19,6 +19,9 @@ internal static class StateFormat
     public const string FormatInput = "__format";
     public const string VersionInput = "__writtenBy";
 
+    /// <summary>The first version whose resources have today's types and parents.</summary>
+    private const string OldestUpgradable = "1.0.0-alpha.0";
+
     /// <summary>Adds the format and the version to checked inputs, which Pulumi also saves without an update.</summary>
     public static PropertyBag Stamp(IDictionary<string, PropertyValue> inputs) => inputs.ToImmutableDictionary()
         .SetItem(FormatInput, new(Current))
@@ -36,6 +39,9 @@ internal static class StateFormat
         var own = PackageRelease.Version;
         var refusal = StateErrors.Unreadable.At(
             name, $"RedisInfra {own} can't read this resource in the state of the stack. {problem}");
+        if (CheckAge(name, inputs) is { } tooOld)
+            return refusal with { Remedy = tooOld.Remedy };
+
         var writer = inputs.Text(VersionInput) ?? own;
         return !ProviderRelease.IsNewer(writer, own) ? refusal : refusal with
         {
@@ -43,6 +49,14 @@ internal static class StateFormat
                 + $"settings that {own} doesn't have.",
         };
     }
+
+    /// <summary>
+    /// Returns RI5004 if the resource is too old for an update. It may still be read, refreshed and deleted.
+    /// </summary>
+    public static Diagnostic? CheckAge(string name, PropertyBag inputs) =>
+        inputs.Text(VersionInput) is { } writer && ProviderRelease.IsNewer(OldestUpgradable, writer)
+            ? StateErrors.NeedsAdoption.At(name, $"RedisInfra {writer} has deployed it, with other Pulumi resources.")
+            : null;
 
     /// <exception cref="DiagnosticException">RI5003: the resource is unreadable.</exception>
     public static void Require(string name, string type, PropertyBag inputs)

@@ -60,6 +60,7 @@ internal sealed partial class Manifests(params string[] passwords)
     /// The declaration of the Preflight is left out, because the HealthCheck has the same one. So is the footprint of
     /// the HealthCheck, which FootprintTests compares with the workloads, and the input "template" of the DataCheck
     /// and the Rollout, which is the one of the workload. The lock of restores has the Job of a declared restore.
+    /// The owners repeat the names of the resources.
     /// </summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
         Digest().Replace(
@@ -72,7 +73,7 @@ internal sealed partial class Manifests(params string[] passwords)
     {
         "redisinfra:index:DataCheck" or "redisinfra:index:Rollout" => ["template"],
         _ when request.Inputs.GetValueOrDefault("kind") is RestoreSpec.LockKind => ["job", "spec"],
-        _ => ["declaration", "footprint"],
+        _ => ["declaration", "footprint", "__owners"],
     };
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>
