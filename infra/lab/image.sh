@@ -14,24 +14,30 @@ RCLONE_VERSION=1.73.3
 HAPROXY_VERSION=3.0   # in Debian 13
 ZOOKEEPER_VERSION=3.9 # in Debian 13
 
-# default CONSTANT: the name of a default image
-default() {
-  tr -d '\n' < "$HERE/../../components/RedisInfra.Components/Shared/Images.cs" | grep -oP "string $1 =\s*\"\K[^\"]+"
+# Prints "default:CONSTANT" for a default image of today or of a baseline, and any other name as it is.
+role() {
+  local root=$HERE/../.. constant
+  constant=$({
+    tr -d '\n' < "$root/components/RedisInfra.Components/Shared/Images.cs" | grep -oP 'string \K\w+ =\s*"[^"]+' \
+      | sed -E 's/ =\s*"/ /'
+    cat "$root"/tests/Shared/Upgrades/*/images.txt
+  } | awk -v image="$1" '$2 == image { print $1; exit }')
+  if [ -n "$constant" ]; then echo "default:$constant"; else echo "$1"; fi
 }
 
 has_conda() { command -v micromamba > /dev/null; }
 
 # Prints the function that builds the image, and its arguments.
 recipe() {
-  case ${name#mirror.example/} in # the prefix of a test that rewrites the names of images
+  case $(role "${name#mirror.example/}") in # the prefix of a test that rewrites the names of images
     registry.k8s.io/pause:3.4) echo pause ;;
-    "$(default Redis)") if has_conda; then echo server redis $REDIS_VERSION; else echo debian_servers; fi ;;
-    "$(default Valkey)" | docker.io/lab/valkey:default) echo server valkey $VALKEY_VERSION ;;
-    "$(default Agent)") echo dotnet_runtime ;;
-    "$(default HaProxy)" | docker.io/lab/haproxy:default) echo haproxy $HAPROXY_VERSION ;;
-    "$(default RedisExporter)") echo exporter ;;
-    "$(default Zookeeper)") echo zookeeper $ZOOKEEPER_VERSION ;;
-    "$(default Rclone)") echo rclone $RCLONE_VERSION ;;
+    default:Redis) if has_conda; then echo server redis $REDIS_VERSION; else echo debian_servers; fi ;;
+    default:Valkey | docker.io/lab/valkey:default) echo server valkey $VALKEY_VERSION ;;
+    default:Agent) echo dotnet_runtime ;;
+    default:HaProxy | docker.io/lab/haproxy:default) echo haproxy $HAPROXY_VERSION ;;
+    default:RedisExporter) echo exporter ;;
+    default:Zookeeper) echo zookeeper $ZOOKEEPER_VERSION ;;
+    default:Rclone) echo rclone $RCLONE_VERSION ;;
     docker.io/lab/redis:7.0-debian12 | docker.io/lab/twemproxy:0.5-debian12) echo debian_servers ;;
     docker.io/lab/redis:7.0-bare) echo bare_redis ;;
     docker.io/lab/servers:busybox) echo busybox_servers ;;

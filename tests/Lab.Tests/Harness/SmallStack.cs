@@ -69,6 +69,10 @@ internal sealed class SmallStack(CliProject project, params string[] topologies)
         "twemproxy" => WriteTarget.PoolAsync(project, name, PoolPort),
         "zookeeper" => WriteTarget.ZookeeperAsync(project, name),
         "cluster" => WriteTarget.ClusterAsync(project, name),
+        _ when HasTls(name) => WriteTarget.SecureServiceAsync(project, name),
         _ => WriteTarget.ServiceAsync(project, name),
     };
+
+    private bool HasTls(string name) =>
+        new StackText(File.ReadAllText(project.StackFile)).Find($"{name}.tls") is not null;
 }

@@ -6,7 +6,7 @@ namespace Lab.Tests.Harness;
 /// <summary>A test in a <see cref="Journey"/>. If it fails, the journey's deployment is deleted.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 [XunitTestCaseDiscoverer("Lab.Tests.Harness.StepAttribute+Discoverer", "Lab.Tests")]
-public sealed class StepAttribute : LabFactAttribute
+public class StepAttribute : LabFactAttribute
 {
     public sealed class Discoverer(IMessageSink sink) : FactDiscoverer(sink)
     {

@@ -1,6 +1,8 @@
+using RedisInfra.Redis.Resp;
+
 namespace Lab.Tests.Harness;
 
-/// <summary>One way in which applications write to a deployment without TLS.</summary>
+/// <summary>One way in which applications write to a deployment.</summary>
 /// <param name="Name">The deployment's name; for clients of Sentinels, followed by "/sentinel".</param>
 /// <param name="HashTags">
 /// Each node has a writer for each tag, so that a shard that doesn't answer holds up no writes to the other shards.
@@ -18,6 +20,20 @@ internal sealed record WriteTarget(string Name, string[] HashTags, Func<string?,
     /// <summary>A standalone server, or the proxies of a Sentinel set.</summary>
     public static Task<WriteTarget> ServiceAsync(CliProject project, string name) =>
         RedisAsync(project, name, RedisPort, ["a"]);
+
+    /// <summary>The same with TLS, and with what the binding Secret has now.</summary>
+    public static async Task<WriteTarget> SecureServiceAsync(CliProject project, string name)
+    {
+        var address = await project.AddressAsync(name);
+        var port = int.Parse(await BoundAsync("port"));
+        var password = await BoundAsync("password");
+        var host = await BoundAsync("host");
+        var tls = new TlsSettings { CaCertificate = await BoundAsync("certificates") };
+        return new WriteTarget(name, ["a"], node => new NodeRedisClient(_ => RespConnection.ConnectAsync(
+            NodeNetwork.OptionsFor(node, address, port, password) with { Tls = tls, Host = host })));
+
+        Task<string> BoundAsync(string key) => project.SecretAsync($"{name}-binding", key);
+    }
 
     /// <summary>The first pool of twemproxy. It has more tags than shards, because the ring assigns them.</summary>
     public static Task<WriteTarget> PoolAsync(CliProject project, string name, int port = PoolPort) =>

@@ -1,111 +1,176 @@
-using RedisInfra.Cli.Tests.Upgrades;
+using System.Diagnostics;
+using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Resp;
 
 namespace Lab.Tests.Upgrades;
 
 /// <summary>
-/// The promises of docs/reference/compatibility.md, for a Redis Cluster, a Sentinel set and a stopped server.
+/// The promises of docs/reference/compatibility.md, for what the <see cref="Baseline"/> has deployed: a Redis Cluster
+/// with a user and a backup, a Sentinel set with TLS and a kept flush, a pool on NFS, ZooKeeper, and a stopped server.
 /// </summary>
 [Collection(WholeLabCollection.Name)]
 public sealed class UpgradeJourney(Journey.State state) : Journey(state)
 {
-    private const string Next = "1.999.0";
-    private const string InStatefulSet = "statefulset.kubernetes.io/pod-name";
+    private static readonly string[] s_sentinelMembers = ["sentinel-0", "sentinel-1"];
 
-    private SmallStack All => new(Project, "cluster", "sentinel", "standalone");
+    private SmallStack Running => new(Project, "cluster", "sentinel", "twemproxy", "zookeeper");
 
-    [Step]
-    public async Task NextVersion_WithTheSameAgent_RestartsNoPod()
+    private SmallStack Stopped => new(Project, "standalone");
+
+    [BaselineStep]
+    public async Task Up_FromTheBaseline_KeepsEverything_AndTheOldCopiesRestore()
     {
-        var before = await Project.PodStartsAsync();
+        var before = await ReadLastingAsync();
+        Project.Tool = CliRun.Launcher;
+        (await Project.RunAsync("status")).Succeeded().Says("RI7060 sentinel-");
+        (await StatusWithoutStackAsync()).Succeeded().Says("RI7060 sentinel-");
 
-        await UpAsync(await BuildAsync(NextVersion.NewInput));
-        await UpAsync(CliRun.Launcher);
+        await UpgradesAsync(CliRun.Launcher);
 
-        Assert.Equal(before, await Project.PodStartsAsync());
+        Assert.Empty(before.Except(await ReadLastingAsync()));
+        await UserReadsAsync();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+        (await Project.RunAsync("status")).Succeeded();
+        await FlushRestoresAsync();
+        await BackupRestoresAsync();
     }
 
-    [Step]
-    public async Task NextVersion_WithANewAgent_AndBack_LosesNoWrite()
+    [BaselineStep]
+    public async Task Up_BackToTheBaseline_KeepsEverything()
     {
-        var next = await BuildAsync([.. NextVersion.NewInput, .. NextVersion.NewAgent]);
-
-        Project.Set("cluster.note", "new");
-        await ReplacesAllAgentsAsync(next);
-        Assert.Null(await Project.GetAsync("Pod", "standalone-0"));
-        var logs = await AgentLogAsync("sentinel-0") + await AgentLogAsync("sentinel-1");
-        Assert.Contains(NextVersion.SentNewValue, logs);
-
-        Project.Set("cluster.note", null);
+        var before = await ReadLastingAsync();
+        Project.Tool = CliRun.Launcher;
         Project.Set("standalone.stopped", null);
-        await OlderVersionRefusesAsync();
+        (await Project.UpAsync()).Succeeded();
+        await Stopped.HasKeysAsync();
 
-        // This takes the new input out of the state, and starts the server with the new agent.
-        await UpAsync(next);
-        await ReplacesAllAgentsAsync(CliRun.Launcher);
+        await UpgradesAsync(Owned<BaselineCopy>().Tool);
 
-        await All.HasKeysAsync();
+        Assert.Empty(before.Except(await ReadLastingAsync()));
+        await Stopped.HasKeysAsync();
         (await Project.RunAsync("status")).Succeeded();
     }
 
     protected override async Task DeployAsync()
     {
-        All.Declare();
-        Project.Set("cluster.replicasPerShard", "1");
-        await UpAsync(CliRun.Launcher);
-        await All.WriteKeysAsync();
+        var baseline = Project.Own(new BaselineCopy());
+        await baseline.CheckOutAsync();
+        Project.Tool = baseline.Tool;
+        await DeclareAsync();
+        (await Project.UpAsync()).Succeeded();
+
+        await Running.WriteKeysAsync();
+        await Stopped.WriteKeysAsync();
+        await Project.RedisAsync("cluster-0-0", "-c SET backed-up yes");
+        (await Project.RunAsync("backup run", "cluster")).Succeeded();
+        await KeepFlushAsync();
         Project.Set("standalone.stopped", "true");
-        await UpAsync(CliRun.Launcher);
+        (await Project.UpAsync()).Succeeded();
+
+        foreach (var member in new[] { "sentinel-0", "cluster-0-0", "zookeeper-0" })
+            await RecordVolumeAsync(member, await Project.VolumeAsync(member));
+        await RecordVolumeAsync("twemproxy-main-0", Path.Combine(Project.NfsFolder, "twemproxy-main-0"));
     }
 
-    /// <returns>The command line of the next version.</returns>
-    private async Task<string> BuildAsync(IEnumerable<SourcePatch> patches)
+    /// <summary>StoredVolumeTests opens these samples.</summary>
+    private static Task RecordVolumeAsync(string member, string folder) =>
+        Baseline.RecordFileAsync($"volumes/{member}.tar.gz", async path =>
+        {
+            var tar = await Process.RunAndCaptureTextAsync("tar", ["-czf", path, "--numeric-owner", "-C", folder, "."]);
+            Assert.True(tar.ExitStatus.ExitCode == 0, tar.StandardError);
+        });
+
+    private async Task DeclareAsync()
     {
-        var sources = Project.Own(new SourceCopy(patches));
-        return Path.Combine(await sources.BuildAsync("RedisInfra.Cli", Next), "redisinfra");
+        var never = $"schedule: {BackupLab.InTwelveHours}, testSchedule: {BackupLab.InTwelveHours}";
+        await Project.CreateClaimAsync("backups");
+        Directory.CreateDirectory(Project.NfsFolder).UnixFileMode = (UnixFileMode)0b111_111_111;
+
+        new SmallStack(Project, "cluster", "sentinel", "twemproxy", "zookeeper", "standalone").Declare();
+        Project.Set("cluster.replicasPerShard", null);
+        Project.Set("cluster.placement", null);
+        Project.Set("cluster.users", "[{ name: app }]");
+        Project.Set("cluster.backups", $"{{ to: {{ claim: {{ name: backups }} }}, {never} }}");
+        Project.Set("sentinel.tls", "{}");
+        Project.Set(
+            "twemproxy.pools.main.storage", $"{{ nfs: {{ server: 10.250.0.2, path: /export/{Project.Namespace} }} }}");
     }
 
-    private async Task UpAsync(string tool)
+    private async Task KeepFlushAsync()
+    {
+        var master = await FindSentinelMasterAsync();
+        await Project.RedisAsync(master, "-n 1 SET flushed yes");
+        await Project.RedisAsync(master, "-n 1 FLUSHDB");
+        await Poll.UntilAsync(
+            async () => (await Project.RunAsync("status")).Output.Contains("RI7060"), Poll.Healing, () => "its note");
+    }
+
+    private async Task<string> FindSentinelMasterAsync()
+    {
+        var roles = await Task.WhenAll(s_sentinelMembers.Select(pod => Project.RedisAsync(pod, "ROLE")));
+        return Assert.Single(s_sentinelMembers.Where((_, index) => roles[index].StartsWith("master")));
+    }
+
+    /// <summary>Runs one <c>up</c> under writing clients. Pods only restart if its preview announces that.</summary>
+    private async Task UpgradesAsync(string tool)
     {
         Project.Tool = tool;
-        (await Project.UpAsync()).Succeeded();
+        var pods = await Project.PodStartsAsync(AgentRestarts.InStatefulSet);
+        CliResult up = null!;
+
+        await AgentRestarts.NoneDuringAsync(
+            Project, Running.LosesNoWriteAsync(async () => up = (await Project.RunAsync("up", "--yes")).Succeeded()));
+
+        if (pods != await Project.PodStartsAsync(AgentRestarts.InStatefulSet))
+            up.Says("restart: ");
     }
 
-    private Task<string> AgentLogAsync(string pod) => Project.KubectlAsync("logs", pod, "-c", "agent");
-
-    private async Task OlderVersionRefusesAsync()
+    /// <summary>The values of the applications' Secrets, and the identities of the objects that must stay.</summary>
+    private async Task<List<string>> ReadLastingAsync()
     {
-        var objects = await Project.ObjectsAsync();
-        var pulumiState = await File.ReadAllTextAsync(Project.StateFile);
-        Project.Tool = CliRun.Launcher;
-
-        (await Project.UpAsync()).Refused("RI5003", Next);
-        (await Project.RunAsync("destroy", "--yes")).Refused("RI5003", Next);
-
-        Assert.Equal(objects, await Project.ObjectsAsync());
-        Assert.Equal(pulumiState, await File.ReadAllTextAsync(Project.StateFile));
+        string[] kinds = ["PersistentVolumeClaim/", "Service/", "StatefulSet/"];
+        var objects =
+            from found in await Project.ObjectsAsync()
+            where kinds.Any(found.Key.StartsWith)
+            select $"{found.Key} {found.Value.Uid}";
+        var values =
+            from secret in await Project.ListAsync("Secret")
+            where secret.Name().Split('-')[1] is "auth" or "users" or "binding" or "generated" or "tls"
+            from entry in secret.SecretTexts()
+            select $"{secret.Name()} {secret.Uid()} {entry}";
+        return [.. objects, .. values, .. await Project.NfsVolumesAsync()];
     }
 
-    private async Task ReplacesAllAgentsAsync(string tool)
+    private async Task<CliResult> StatusWithoutStackAsync()
     {
-        var before = await Project.PodsAsync(InStatefulSet);
-        var update = new SmallStack(Project, "cluster", "sentinel").LosesNoWriteAsync(() => UpAsync(tool));
-
-        // The pods are watched all the time, because a replaced pod takes its count of restarts with it.
-        var crashed = new HashSet<string>();
-        while (!update.IsCompleted)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(500));
-            crashed.UnionWith(await FindRestartedAgentsAsync());
-        }
-
-        Assert.Empty(crashed);
-        await update;
-        await Assert.AllAsync(before, async pod => Assert.NotEqual(pod.Uid, await Project.UidAsync(pod.Name)));
+        await using var status = new CliRun(
+            CliRun.Launcher, ["status", "--namespace", Project.Namespace], Project.Environment);
+        return await status.EndAsync(CliProject.Limit);
     }
 
-    private async Task<IEnumerable<string>> FindRestartedAgentsAsync() =>
-        from pod in await Project.ListAsync("Pod", InStatefulSet)
-        from container in pod["status"]!["initContainerStatuses"]?.AsArray() ?? []
-        where (int)container!["restartCount"]! > 0
-        select (string)pod["metadata"]!["name"]!;
+    private async Task UserReadsAsync()
+    {
+        var address = await Project.AddressAsync("cluster");
+        var password = await Project.SecretAsync("cluster-binding-app", "password");
+        await using var client = new NodeRedisClient(moved => RespConnection.ConnectAsync(
+            NodeNetwork.OptionsFor(node: null, moved?.Host ?? address, 6379, password) with { User = "app" }));
+
+        Assert.Equal("yes", await client.TryGetAsync("backed-up"));
+    }
+
+    private async Task FlushRestoresAsync()
+    {
+        (await Project.RunAsync("restore", "sentinel", "--before-flush", "--yes")).Succeeded();
+
+        Assert.Equal("yes", (await Project.RedisAsync(await FindSentinelMasterAsync(), "-n 1 GET flushed")).Trim());
+    }
+
+    private async Task BackupRestoresAsync()
+    {
+        Assert.Equal("1", (await Project.RedisAsync("cluster-0-0", "-c DEL backed-up")).Trim());
+
+        (await Project.RunAsync("restore", "cluster", "--yes")).Succeeded();
+
+        await UserReadsAsync();
+    }
 }

@@ -13,6 +13,16 @@ public sealed class StoredSampleTests : BackupTest
     {
         await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, Token);
         await using var pod = new BackupPod(servers, Token);
+        CopyTo(pod);
+
+        pod.RestoreInto(servers);
+        await pod.SucceedsAsync(BackupLayout.RestoreCommand);
+
+        Assert.Equal("hello", (await servers.SendAsync(0, "GET greeting")).Text);
+    }
+
+    internal static void CopyTo(BackupPod pod)
+    {
         pod.Encrypt("the key of the sample");
         foreach (var file in Directory.GetFiles(StoredFolder(), "*", SearchOption.AllDirectories))
         {
@@ -20,11 +30,6 @@ public sealed class StoredSampleTests : BackupTest
             Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
             File.Copy(file, copy);
         }
-
-        pod.RestoreInto(servers);
-        await pod.SucceedsAsync(BackupLayout.RestoreCommand);
-
-        Assert.Equal("hello", (await servers.SendAsync(0, "GET greeting")).Text);
     }
 
     private static string StoredFolder([CallerFilePath] string source = "") =>

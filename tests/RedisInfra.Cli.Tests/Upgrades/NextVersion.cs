@@ -1,6 +1,6 @@
 namespace RedisInfra.Cli.Tests.Upgrades;
 
-/// <summary>The patches that turn today's sources into a next version, for the lab's UpgradeJourney.</summary>
+/// <summary>The patches that turn today's sources into a next version, for the lab's NextVersionTests.</summary>
 internal static class NextVersion
 {
     /// <summary>What a new agent logs when an old agent gets the new value from it.</summary>

@@ -54,6 +54,12 @@ internal sealed class FakeStack
     /// <summary>What a Pulumi transform does to the pod template of each StatefulSet; null for nothing.</summary>
     public Action<JsonNode>? Transform { get; set; }
 
+    /// <inheritdoc cref="RecordingMocks.Generate"/>
+    public Func<string, string> Generate { get; init; } = _ => RecordingMocks.GeneratedPassword;
+
+    /// <summary>The provider's date; null for today.</summary>
+    public DateTimeOffset? Now { get; init; }
+
     /// <summary>The resources by their names, each after its dependencies.</summary>
     public OrderedDictionary<string, ResourceState> State { get; } = [];
 
@@ -112,7 +118,7 @@ internal sealed class FakeStack
     public async Task<string> DeleteAsync(params string[] names)
     {
         var engine = new FakeEngine();
-        var provider = Cluster.Provider(engine, new SkippingTime());
+        var provider = Cluster.Provider(engine, new SkippingTime(Now));
         foreach (var name in names)
         {
             var (urn, inputs, outputs) = State[name];
@@ -147,7 +153,7 @@ internal sealed class FakeStack
     {
         var deployment = Assert.Single(await StackFile.ReadAsync("dev", ConfigWith(change)));
         var engine = new FakeEngine();
-        var mocks = new ProviderMocks(this, Cluster.Provider(engine, new SkippingTime()), isPreview);
+        var mocks = new ProviderMocks(this, Cluster.Provider(engine, new SkippingTime(Now)), isPreview);
         await Deployment.TestAsync(mocks, new() { IsPreview = false }, () => { deployment.Declare(); });
         return MessagesOf(engine);
     }
@@ -174,12 +180,14 @@ internal sealed class FakeStack
     private static string MessagesOf(FakeEngine engine) => string.Join('\n', engine.Lines.Select(line => line.Message));
 
     /// <summary>Only pauses move this clock, and they end at once. So a slow machine reaches no time limit.</summary>
-    private sealed class SkippingTime : TimeProvider
+    private sealed class SkippingTime(DateTimeOffset? now) : TimeProvider
     {
         private static readonly TimeSpan s_longestPause = TimeSpan.FromSeconds(1);
         private long _ticks;
 
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override DateTimeOffset GetUtcNow() => now ?? base.GetUtcNow();
 
         public override long GetTimestamp() => Interlocked.Read(ref _ticks);
 

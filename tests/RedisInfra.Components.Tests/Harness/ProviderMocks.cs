@@ -41,7 +41,7 @@ internal sealed class ProviderMocks(FakeStack stack, RedisInfraProvider provider
     private async Task<(string?, object)> RegisterAfterAsync(Task previous, MockResourceArgs args)
     {
         await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        var (id, state) = await new RecordingMocks().NewResourceAsync(args);
+        var (id, state) = await new RecordingMocks { Generate = stack.Generate }.NewResourceAsync(args);
         var outputs = ToBag(state);
         try
         {

@@ -17,6 +17,9 @@ internal sealed class RecordingMocks : IMocks
 
     public ConcurrentBag<MockResourceArgs> Requests { get; } = [];
 
+    /// <summary>What each RandomPassword generates, by its name.</summary>
+    public Func<string, string> Generate { get; init; } = _ => GeneratedPassword;
+
     public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
     {
         // Providers belong to the program, not to a component.
@@ -26,7 +29,7 @@ internal sealed class RecordingMocks : IMocks
         state = args.Type switch
         {
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
-                state.SetItem("result", GeneratedPassword),
+                state.SetItem("result", Generate(args.Name!)),
             "redisinfra:index:ExistingPassword" => state.SetItem("current", GeneratedPassword).SetItem("earlier", ""),
             "redisinfra:index:Preflight" => state
                 .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname")),

@@ -1,13 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Standalone;
+using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Components.Tests.Harness;
 
 /// <summary>
-/// A state with each type and kind of our provider's resources. The folder Samples has such states of earlier versions.
-/// UPDATE_SNAPSHOTS=1 adds the file of this version if it is missing, but never changes a file.
+/// A state with each type and kind of our provider's resources. The folder Samples has such a state of each format.
 /// </summary>
 internal static class SampleState
 {
@@ -19,11 +19,22 @@ internal static class SampleState
 
     public static async Task<List<ResourceState>> ReadCommittedAsync()
     {
-        var folder = Directory.CreateDirectory(Path.Combine(Snapshots.TestFolder, "Samples")).FullName;
-        var own = Path.Combine(folder, $"state-{PackageRelease.Version}.jsonl");
-        if (Snapshots.IsUpdating && !File.Exists(own))
-            await File.WriteAllLinesAsync(own, (await Current).Select(Format));
+        var folder = Path.Combine(Snapshots.TestFolder, "Samples");
+        var own = Path.Combine(folder, $"state-format-{StateFormat.Current}.jsonl");
+        await Baseline.RecordMissingAsync(
+            own, async path => await File.WriteAllLinesAsync(path, (await Current).Select(Format)));
+        Baseline.RequireRecorded(own);
         return [.. Directory.GetFiles(folder, "state-*").SelectMany(File.ReadLines).Select(Parse)];
+    }
+
+    public static IEnumerable<(string Name, Type Type)> PropertiesOf(Type record) =>
+        SpecJson.Options.GetTypeInfo(record).Properties.Select(property => (property.Name, property.PropertyType));
+
+    public static Dictionary<string, Type> RecordsOf(ResourceState resource)
+    {
+        var schema = ObjectSchema.Find(resource.Type)!;
+        var types = InputRecords.TypesIn(schema, resource.Inputs);
+        return types.IntersectBy(schema.Inputs, input => input.Key).ToDictionary();
     }
 
     private static async Task<List<ResourceState>> CreateAsync()

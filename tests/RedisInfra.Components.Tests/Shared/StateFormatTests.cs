@@ -2,11 +2,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Model.Preflight;
-using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using static RedisInfra.Components.Tests.Harness.SampleState;
 using PropertyBag = System.Collections.Immutable.ImmutableDictionary<string, Pulumi.Experimental.PropertyValue>;
 
 namespace RedisInfra.Components.Tests.Shared;
@@ -93,16 +91,6 @@ public sealed class StateFormatTests
     }
 
     [Fact]
-    public async Task Check_CommittedSamplesAndAllVariants_AreReadable()
-    {
-        var committed = await SampleState.ReadCommittedAsync();
-
-        Assert.NotEmpty(committed);
-        foreach (var resource in committed.Concat(await SampleState.Declared))
-            StateFormat.Require($"{resource.Urn}", resource.Type, resource.Inputs);
-    }
-
-    [Fact]
     public async Task SampleState_Always_HasEveryTypeOfResource()
     {
         var types = typeof(RedisCluster).Assembly.GetTypes()
@@ -127,62 +115,6 @@ public sealed class StateFormatTests
             () => _ = new RedisCluster("cache", new(), new() { ResourceTransformations = [record] }));
 
         Assert.Equal(PackageRelease.Version, Assert.Single(versions));
-    }
-
-    /// <summary>Users' states have these names. After a release, names may be added, but none may change.</summary>
-    [Fact]
-    public async Task Names_Always_MatchTheSnapshot()
-    {
-        var lines = new SortedSet<string>(StringComparer.Ordinal)
-        {
-            $"stamp {StateFormat.FormatInput} {StateFormat.Current}, {StateFormat.VersionInput}",
-        };
-        lines.UnionWith(Enum.GetValues<EffectKind>().Select(kind => $"{new Effect(kind, "message")}"));
-        lines.UnionWith(ObjectSchema.For<KubernetesTargetArgs>().Inputs.Select(name => $"kubernetes.{name}"));
-        lines.UnionWith(PathsIn("plan", typeof(SavedPlan)));
-        foreach (var resource in await SampleState.Current)
-        {
-            var schema = ObjectSchema.Find(resource.Type)!;
-            var outputs = schema.Outputs.Union(resource.Outputs.Keys.Except(resource.Inputs.Keys));
-            lines.Add($"{resource.Type} inputs: {string.Join(' ', schema.Inputs.Order())}");
-            lines.Add($"{resource.Type} outputs: {string.Join(' ', outputs.Order())}".TrimEnd());
-            var owner = resource.Inputs.Text("kind") ?? resource.Type.Split(':')[^1];
-            lines.UnionWith(RecordsOf(resource).SelectMany(input => PathsIn($"{owner} {input.Key}", input.Value)));
-        }
-
-        lines.UnionWith(
-            from resource in await SampleState.Declared
-            where resource.Type == ObjectSchema.For<Components.Preflight>().Token
-            from setting in resource.Inputs.Require<PreflightSpec>("spec").Immutable
-            select $"immutable {setting.Key}: {setting.Value}");
-        Snapshots.CheckText("state-names", string.Join('\n', lines));
-    }
-
-    /// <summary>One line for each record and each enum in a type.</summary>
-    private static IEnumerable<string> PathsIn(string path, Type type)
-    {
-        if (type.IsArray)
-            return PathsIn(path, type.GetElementType()!);
-        if (type.IsGenericType)
-            return type.GenericTypeArguments.SelectMany(argument => PathsIn(path, argument));
-        if (type.IsEnum)
-            return [$"{path} = {string.Join('|', Enum.GetValues(type).Cast<object>().Select(SpecJson.Write))}"];
-        if (!type.Namespace!.StartsWith("RedisInfra", StringComparison.Ordinal))
-            return [];
-
-        var properties = PropertiesOf(type).ToList();
-        return properties.SelectMany(property => PathsIn($"{path}.{property.Name}", property.Type))
-            .Append($"{path}: {string.Join(' ', properties.Select(property => property.Name).Order())}");
-    }
-
-    private static IEnumerable<(string Name, Type Type)> PropertiesOf(Type record) =>
-        SpecJson.Options.GetTypeInfo(record).Properties.Select(property => (property.Name, property.PropertyType));
-
-    private static Dictionary<string, Type> RecordsOf(ResourceState resource)
-    {
-        var schema = ObjectSchema.Find(resource.Type)!;
-        var types = InputRecords.TypesIn(schema, resource.Inputs);
-        return types.IntersectBy(schema.Inputs, input => input.Key).ToDictionary();
     }
 
     private static PropertyBag OfNextVersion(PropertyBag bag) =>

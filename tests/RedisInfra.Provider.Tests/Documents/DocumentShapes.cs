@@ -18,8 +18,32 @@ internal static class DocumentShapes
         .Where(type => type.IsClass && type.IsAssignableTo(typeof(IDocument)))
         .ToDictionary(type => $"{type.DeclaringType?.Name}.{type.Name}".TrimStart('.'));
 
-    /// <summary>One line for each field, enum and kind of call that a type contains.</summary>
-    public static IEnumerable<string> NamesIn(Type type) => Reachable(type, []).SelectMany(Describe);
+    /// <summary>One line for each field, value of an enum and kind of call, and what each record requires.</summary>
+    /// <param name="type">The type of the value at <paramref name="path"/>.</param>
+    /// <param name="parents">The types around it.</param>
+    public static IEnumerable<string> NamesIn(Type type, string path, params Type[] parents)
+    {
+        var shape = ShapeOf(type);
+        if (parents.Contains(type))
+            return [path];
+        if (shape.Type.IsEnum)
+            return ValuesOf(shape.Type).Select(value => $"{path} = {value}");
+        if (shape.PolymorphismOptions is { } kinds)
+            return kinds.DerivedTypes.SelectMany(kind => Inside(kind.DerivedType, $"({kind.TypeDiscriminator})"));
+
+        var required = shape.Properties.Where(field => field.IsRequired).Select(field => field.Name).Order();
+        return shape.Kind switch
+        {
+            JsonTypeInfoKind.Object => shape.Properties
+                .SelectMany(field => Inside(field.PropertyType, $".{field.Name}"))
+                .Append($"{path} requires [{string.Join(' ', required)}]"),
+            JsonTypeInfoKind.Enumerable => Inside(shape.ElementType!, "[]"),
+            JsonTypeInfoKind.Dictionary => [.. Inside(shape.KeyType!, ".KEY"), .. Inside(shape.ElementType!, ".*")],
+            _ => [path],
+        };
+
+        IEnumerable<string> Inside(Type part, string step) => NamesIn(part, path + step, [.. parents, type]);
+    }
 
     /// <summary>A value in which every field is set.</summary>
     /// <param name="type">The value's type.</param>
@@ -63,28 +87,4 @@ internal static class DocumentShapes
 
     private static IEnumerable<string> ValuesOf(Type type) => Enum.GetValues(type).Cast<object>()
         .Select(value => $"{JsonSerializer.SerializeToNode(value, Document.Options)}");
-
-    private static IEnumerable<JsonTypeInfo> Reachable(Type type, HashSet<Type> seen)
-    {
-        if (!seen.Add(type))
-            return [];
-        var shape = ShapeOf(type);
-        Type?[] parts =
-        [
-            shape.KeyType, shape.ElementType, .. shape.Properties.Select(field => field.PropertyType),
-            .. shape.PolymorphismOptions?.DerivedTypes.Select(kind => kind.DerivedType) ?? [],
-        ];
-        return [shape, .. parts.OfType<Type>().SelectMany(part => Reachable(part, seen))];
-    }
-
-    private static IEnumerable<string> Describe(JsonTypeInfo shape)
-    {
-        IEnumerable<string> names =
-        [
-            .. shape.Properties.Select(field => field.IsRequired ? $"{field.Name} (required)" : field.Name),
-            .. shape.Type.IsEnum ? ValuesOf(shape.Type) : [],
-            .. shape.PolymorphismOptions?.DerivedTypes.Select(kind => $"{kind.TypeDiscriminator}") ?? [],
-        ];
-        return names.Select(name => $"{shape.Type.Name}: {name}");
-    }
 }

@@ -7,43 +7,43 @@ using RedisInfra.Contract.Storage;
 
 namespace RedisInfra.Provider.Tests.Documents;
 
-/// <summary>
-/// Every <see cref="IDocument"/> gets what other versions and crashes may leave. UPDATE_SNAPSHOTS=1 writes the sample
-/// of a new document, but never replaces a sample: what a release has written must stay readable.
-/// </summary>
+/// <summary>Every <see cref="IDocument"/> gets what other versions and crashes may leave.</summary>
 public sealed class DocumentTests
 {
     public static TheoryData<string> Names => [.. DocumentShapes.All.Keys];
 
-    private static bool IsUpdating => Environment.GetEnvironmentVariable("UPDATE_SNAPSHOTS") == "1";
-
     [Fact]
-    public void NamesInJson_Always_MatchTheSnapshot()
-    {
-        var names = DocumentShapes.All.Values.SelectMany(DocumentShapes.NamesIn).Distinct()
-            .Order(StringComparer.Ordinal).ToArray();
-        if (IsUpdating)
-            File.WriteAllLines(PathOf("names.txt"), names);
-
-        Assert.Equal(File.ReadAllLines(PathOf("names.txt")), names);
-    }
+    public Task NamesInJson_OfEveryBaseline_StillExist() => Baseline.KeepsNamesAsync(
+        "document-names.txt",
+        from document in DocumentShapes.All
+        let format = FormatOf(document.Key)
+        from name in DocumentShapes.NamesIn(document.Value, "$")
+        select (document.Key, format, name));
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Read_CommittedSample_KeepsEveryValue(string name)
+    public async Task Read_SampleOfEveryFormat_KeepsEveryValue(string name)
     {
-        var path = PathOf($"Samples/{name}.json");
-        if (IsUpdating && !File.Exists(path))
-            File.WriteAllText(path, $"{Read(name, $"{SampleOf(name)}").Value}\n");
-        var sample = JsonNode.Parse(File.ReadAllText(path))!;
+        var current = FormatOf(name);
+        await Baseline.RecordMissingAsync(
+            PathOf(name, current), path => File.WriteAllTextAsync(path, $"{Read(name, $"{SampleOf(name)}").Value}\n"));
 
-        var read = Read(name, $"{sample}");
+        foreach (var format in Enumerable.Range(1, current))
+        {
+            Baseline.RequireRecorded(PathOf(name, format));
+            var sample = JsonNode.Parse(await File.ReadAllTextAsync(PathOf(name, format)))!;
 
-        Assert.Null(read.Flaw);
-        Assert.Empty(ValuesIn(sample).Except(ValuesIn(JsonNode.Parse(read.Value!)!)));
+            var read = Read(name, $"{sample}");
 
-        static IEnumerable<string> ValuesIn(JsonNode json) => NodesIn(json).OfType<JsonValue>()
-            .Where(value => value.GetPath() != "$.format").Select(value => $"{value.GetPath()}: {value}");
+            Assert.Null(read.Flaw);
+            var kept = ValuesIn(JsonNode.Parse(read.Value!)!).ToList();
+            Assert.All(ValuesIn(sample), value => Assert.True(kept.Remove(value), $"{value} is lost"));
+
+            // A migration may move a value.
+            IEnumerable<string> ValuesIn(JsonNode json) => NodesIn(json).OfType<JsonValue>()
+                .Where(value => value.GetPath() != "$.format")
+                .Select(value => format == current ? $"{value.GetPath()}: {value}" : $"{value}");
+        }
     }
 
     [Theory]
@@ -82,7 +82,7 @@ public sealed class DocumentTests
     public void Read_HigherFormat_AsksForANewerVersion(string name)
     {
         var sample = JsonNode.Parse(Read(name, $"{SampleOf(name)}").Value!)!;
-        var format = (int)sample["format"]! + 1;
+        var format = FormatOf(name) + 1;
         sample["format"] = format;
 
         Assert.Equal(
@@ -110,6 +110,8 @@ public sealed class DocumentTests
 
     private static JsonObject SampleOf(string name) => DocumentShapes.SampleOf(DocumentShapes.All[name]).AsObject();
 
+    private static int FormatOf(string name) => (int)JsonNode.Parse(Read(name, $"{SampleOf(name)}").Value!)!["format"]!;
+
     private static Parsed<string> Read(string name, string? text) => typeof(DocumentTests)
         .GetMethod(nameof(ReadAndWrite), BindingFlags.NonPublic | BindingFlags.Static)!
         .MakeGenericMethod(DocumentShapes.All[name]).CreateDelegate<Func<string?, Parsed<string>>>()(text);
@@ -127,6 +129,6 @@ public sealed class DocumentTests
         _ => [node],
     };
 
-    private static string PathOf(string file, [CallerFilePath] string source = "") =>
-        Path.Combine(Path.GetDirectoryName(source)!, file);
+    private static string PathOf(string name, int format, [CallerFilePath] string source = "") => Path.Combine(
+        Path.GetDirectoryName(source)!, "Samples", format == 1 ? $"{name}.json" : $"{name}.format-{format}.json");
 }
