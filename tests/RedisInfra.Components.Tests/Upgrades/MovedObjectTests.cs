@@ -84,7 +84,7 @@ public sealed class MovedObjectTests
         var ofBlock = after.Where(owner => owner.Value.Path.StartsWith("RedisStatefulSet$")).ToDictionary();
         Assert.NotEmpty(ofBlock);
         Assert.Null(OwnerRules.Check("cache", before, ofBlock));
-        Assert.DoesNotContain(after.Except(ofBlock), owner => owner.Value.HasAlias);
+        Assert.NotNull(OwnerRules.Check("cache", before, after));
 
         static ResourceTransformationResult? AliasBlock(ResourceTransformationArgs child)
         {
