@@ -98,6 +98,9 @@ internal static class NodeObserver
             AllowsReplicaMigration = isRoleKept || isMigrationOn,
             IsRoleKept = isRoleKept,
             RunId = info.Text("run_id"),
+            HasAof = info.Number("aof_enabled") != 0,
+            NeedsReplicasToWrite = info.Text("min_slaves_good_slaves").Length > 0,
+            RejectedCommands = info.Number("unexpected_error_replies"),
             Switchovers = state.Number("cluster_stats_messages_mfstart_received"),
             SlotTasks = SlotTasksText.Read(replies[7], replies[8]),
         };

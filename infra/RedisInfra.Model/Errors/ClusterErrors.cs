@@ -86,7 +86,8 @@ public static class ClusterErrors
         "RI3207",
         Text: "A key that must move is too large for MIGRATE.",
         Cause: "It could block both servers for so long that a failover starts.",
-        Remedy: "Split the key, increase cluster-node-timeout, or allow larger keys.");
+        Remedy: "Split the key, increase cluster-node-timeout, or allow larger keys. Redis 8.4 to 8.10 need no MIGRATE "
+            + "if you remove min-replicas-to-write first.");
 
     public static readonly DiagnosticDescriptor OpenSlotUndecidable = new(
         "RI3211",
@@ -156,6 +157,14 @@ public static class ClusterErrors
             + "back.",
         Remedy: "Check each of these keys: only your applications know whether it should still exist. Running the "
             + "command again continues the move.");
+
+    public static readonly DiagnosticDescriptor KeysRejectedInMove = new(
+        "RI3260",
+        Text: "A master has rejected commands of an atomic migration, and has still taken its slots.",
+        Cause: "Redis below 8.12 finishes such a migration, and the source deletes its keys. So keys of these slots "
+            + "are missing, incomplete or outdated.",
+        Remedy: "The master's log names the error in its lines with CRITICAL. Remove its cause, and take the keys of "
+            + "these slots from a backup. Running the command again continues the move.");
 
     public static readonly DiagnosticDescriptor RemovedWhileUnreachable = new(
         "RI3314",

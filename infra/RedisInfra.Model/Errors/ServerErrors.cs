@@ -57,7 +57,8 @@ public static class ServerErrors
         Text: "Keys would move with MIGRATE to a server that lacks the search indexes of their present server.",
         Cause: "MIGRATE doesn't copy an index, so searches would fail or miss these keys.",
         Remedy: "Drop the indexes with FT.DROPINDEX and without DD, which keeps the keys, and create them again after "
-            + "the move. A Redis Cluster with Redis 8.4 or newer normally moves its indexes by itself.");
+            + "the move. A Redis Cluster with Redis 8.4 or newer normally moves its indexes by itself, but "
+            + "below 8.12 not with min-replicas-to-write.");
 
     public static readonly DiagnosticDescriptor KeyTooLargeForMemory = new(
         "RI3217",

@@ -19,6 +19,7 @@ public sealed class ServerDriftTests
     [Theory]
     [InlineData(MigrationSettings.RedisWritePause)]
     [InlineData(MigrationSettings.ValkeyWritePause)]
+    [InlineData(MigrationSettings.RedisErrorBehavior)]
     public void From_SettingThatAKilledRunHasLeft_IsRevertedAndBlamesNobody(string setting)
     {
         var drift = ServerDrift.From([Answer("a", new ManualChange(false, setting))]);

@@ -30,6 +30,7 @@ internal sealed class AtomicTask(
         await context.Arrivals.ReadyAsync(masters, window);
         await WaitUntilEpochIsKnownAsync();
         var keys = await CheckMembersAsync();
+        await context.Imports.BeginAsync(masters, window, dialect);
         var arrival = context.Arrivals.Begin(masters, window, keys);
         var requestedAt = context.Nodes.Time.GetTimestamp();
         var id = await StartAsync();
@@ -37,6 +38,7 @@ internal sealed class AtomicTask(
         try
         {
             await FollowAsync(id, keys);
+            await context.Imports.FinishedAsync(window);
             await masters.AgreeAsync(window);
         }
         catch

@@ -11,6 +11,8 @@ internal sealed class MoveContext(
 {
     private Arrivals? _arrivals;
     private WritePauseGuard? _handoffs;
+    private ImportGuard? _imports;
+    private TemporarySettings? _settings;
     private TimedOutKeys? _timedOut;
 
     public INodes Nodes { get; } = nodes;
@@ -28,6 +30,13 @@ internal sealed class MoveContext(
     /// <summary>Guards the write pause at the end of each atomic migration.</summary>
     public WritePauseGuard Handoffs =>
         LazyInitializer.EnsureInitialized(ref _handoffs, () => new WritePauseGuard(this));
+
+    /// <summary>Guards atomic imports against destinations that reject keys.</summary>
+    public ImportGuard Imports => LazyInitializer.EnsureInitialized(ref _imports, () => new ImportGuard(this));
+
+    /// <summary>The settings that this run has changed at servers.</summary>
+    public TemporarySettings Settings =>
+        LazyInitializer.EnsureInitialized(ref _settings, () => new TemporarySettings(this));
 
     /// <summary>Keys of which a destination may have an outdated copy.</summary>
     public TimedOutKeys TimedOut => LazyInitializer.EnsureInitialized(ref _timedOut, () => new TimedOutKeys(this));

@@ -83,15 +83,15 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             await LeaveAsync(context);
         }
 
-        MoveStoppedException Stopped(string reason, Exception cause) =>
-            MoveFormatter.Stopped(request.Desired.Name, reason, tally, cause, context.Handoffs.Unchecked());
+        MoveStoppedException Stopped(string reason, Exception cause) => MoveFormatter.Stopped(
+            request.Desired.Name, reason, tally, cause, [.. context.Imports.Losses, .. context.Handoffs.Unchecked()]);
     }
 
     private async Task LeaveAsync(MoveContext context)
     {
         try
         {
-            await context.Handoffs.RestoreAsync();
+            await context.Settings.RestoreAsync();
         }
         finally
         {
@@ -185,6 +185,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         var observed = await _nodes.ObserveAsync(request.Members, context.Stop);
         context.Handoffs.Observe(observed);
+        context.Imports.Observe(observed);
+        if (context.Imports.Losses.Count > 0)
+            throw new MoveTroubleException("a destination has rejected keys", isFinal: true);
         return observed;
     }
 
@@ -262,6 +265,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         var stage = plan.FirstStage();
         _options.Report?.Invoke(MoveFormatter.Plan(plan));
         context.Tally.Plan(plan.Slots, plan.Keys);
+        context.Imports.ForgetUnfinished();
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
         await GuardedAsync(context, plan.KeepRole,
             () => plan.Method == MigrationMethod.Windows

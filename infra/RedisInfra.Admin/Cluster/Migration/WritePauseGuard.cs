@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
@@ -17,12 +16,9 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class WritePauseGuard(MoveContext context)
 {
-    private static readonly TimeSpan s_restoreTimeout = TimeSpan.FromSeconds(5);
-
     /// <summary>The pause that <see cref="SlotTaskDialect.LongPause"/> gives.</summary>
     private static readonly TimeSpan s_longPause = TimeSpan.FromMinutes(1);
 
-    private readonly ConcurrentDictionary<Member, (SlotTaskDialect Dialect, long Before)> _lengthened = [];
     private readonly ConcurrentDictionary<Member, TimeSpan> _pauses = [];
     private readonly ConcurrentQueue<Handoff> _started = [];
 
@@ -31,14 +27,14 @@ internal sealed class WritePauseGuard(MoveContext context)
         var (name, wanted) = dialect.LongPause;
         var reply = (await context.SendAsync(source, [RespCommand.Create("CONFIG", "GET", name)]))[0];
         var setting = reply.Items is [_, var value] ? value.Integer : 0;
+        var isRefused = reply.IsError;
         if (reply.Items.Count == 2 && setting < wanted)
         {
-            _lengthened[source] = (dialect, setting);
-            reply = (await context.SendAsync(source, [RespCommand.Create("CONFIG", "SET", name, $"{wanted}")]))[0];
-            setting = reply.IsError ? setting : wanted;
+            isRefused = !await context.Settings.TryChangeAsync(source, dialect, name, $"{setting}", $"{wanted}");
+            setting = isRefused ? setting : wanted;
         }
         _pauses[source] = s_longPause * Math.Min(setting, wanted) / wanted;
-        if (reply.IsError)
+        if (isRefused)
         {
             context.Options.Report?.Invoke(
                 $"{source.Name} keeps its {name}, so a destination that hangs can lose writes");
@@ -100,30 +96,6 @@ internal sealed class WritePauseGuard(MoveContext context)
     /// </summary>
     public IEnumerable<Diagnostic> Unchecked() =>
         _started.Where(handoff => handoff.IsTaken && !handoff.IsInTime).Select(handoff => Unconfirmed(handoff.Window));
-
-    /// <summary>
-    /// Restores the original length of the write pause, except at sources whose migrations are still running.
-    /// </summary>
-    public async Task RestoreAsync()
-    {
-        using var deadline = new CancellationTokenSource(s_restoreTimeout, context.Nodes.Time);
-        await Task.WhenAll(_lengthened.Select(async entry =>
-        {
-            var (source, (dialect, before)) = entry;
-            try
-            {
-                var tasks = dialect.Read((await context.Nodes.ExecuteAsync(source, [dialect.List], deadline.Token))[0]);
-                var set = RespCommand.Create("CONFIG", "SET", dialect.LongPause.Setting, $"{before}");
-                if (tasks.All(task => task.HasEnded))
-                    await context.Nodes.ExecuteAsync(source, [set], deadline.Token);
-            }
-            catch (Exception exception)
-                when (exception.IsRequestFailure() || exception is OperationCanceledException)
-            {
-                // A server that restarts gets the original value from its configuration file.
-            }
-        }));
-    }
 
     private static bool HasMoved(SlotWindow window, ObservedCluster observed) =>
         observed.Live.Any(view => view.Member.Shard == window.To.Shard && window.Slots.Any(view.Self.Slots.Contains));

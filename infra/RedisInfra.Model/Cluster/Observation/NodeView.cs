@@ -56,11 +56,26 @@ public abstract record NodeView(Member Member)
         /// <summary>How many manual failovers have asked the member to switch over since its start.</summary>
         public long Switchovers { get; init; }
 
+        /// <summary>Whether the member writes an append-only file.</summary>
+        public bool HasAof { get; init; }
+
+        /// <summary>Whether min-replicas-to-write is in effect, as declared or as a fence.</summary>
+        public bool NeedsReplicasToWrite { get; init; }
+
+        /// <summary>How many commands of its master, an import or its AOF the member has rejected.</summary>
+        public long RejectedCommands { get; init; }
+
+        /// <summary>Whether it takes imported slots although it has rejected their keys (Redis below 8.12).</summary>
+        public bool FinishesRejectedImports =>
+            ServerVersion.Parse(Version) is { IsValkey: false } server && !server.IsAtLeast(8, 12);
+
         /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
         public bool WaitsInSetSlot => ServerVersion.Parse(Version) is { IsValkey: true } server && server.IsAtLeast(8);
 
-        /// <summary>The best method to move slots at this server.</summary>
-        public MigrationMethod Method => MigrationMethods.ForVersion(Version);
+        /// <summary>The best method that is safe at this server. MIGRATE keeps keys that are rejected.</summary>
+        public MigrationMethod Method => NeedsReplicasToWrite && FinishesRejectedImports
+            ? MigrationMethod.Windows
+            : MigrationMethods.ForVersion(Version);
 
         /// <summary>The member's <c>CLUSTER NODES</c>; exactly one is itself.</summary>
         public ImmutableArray<NodeRecord> Records

@@ -43,10 +43,11 @@ internal static class MethodRules
             .MinBy(master => master.Name, StringComparer.Ordinal);
         if (other is null)
             yield break;
+        var condition = other.View!.NeedsReplicasToWrite ? " with min-replicas-to-write" : "";
         yield return ServerErrors.ServerTooOld.At(
             draft.Input.Where,
             $"The requested method for moving slots is {MigrationMethods.Describe(draft.Method)}.",
-            cause: $"{other.Name} runs {other.View!.Version}, which doesn't support it.",
+            cause: $"{other.Name} runs {other.View.Version}, which doesn't support it{condition}.",
             remedy: "Don't set a method, or run the same version everywhere.");
     }
 

@@ -125,6 +125,7 @@ internal sealed class StandingCluster
         {
             AllowsReplicaMigration = node.AllowsMigration,
             IsRoleKept = node.IsRoleKept,
+            NeedsReplicasToWrite = node.NeedsReplicasToWrite,
             SlotTasks = [.. node.Tasks],
         };
     }
@@ -173,5 +174,7 @@ internal sealed class StandingCluster
         public bool AllowsMigration { get; set; }
 
         public bool IsRoleKept { get; set; }
+
+        public bool NeedsReplicasToWrite { get; set; }
     }
 }
