@@ -23,7 +23,7 @@ public sealed partial class ShippedApiTests
 
         var listed = Regex.Matches(Baseline.UpgradeSteps, "`[^`]+`")
             .SelectMany(code => Regex.Split(code.Value, @"\W")).ToHashSet();
-        Assert.Empty(broken.Where(line => !listed.Contains(PathOf(line)[^1])));
+        Assert.All(broken, line => Assert.Contains(PathOf(line)[^1], listed));
     }
 
     private static IEnumerable<string> Read(string kind) =>
