@@ -37,6 +37,27 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         source.Pinged(await ping);
         var keys = new KeyMover(
             context, window, destination, source, (await sample).ToLookup(key => key.Slot, key => key.Bytes));
+        ImmutableArray<int> committed = [];
+        try
+        {
+            await MoveAndCommitAsync(window, keys, counts);
+            committed = window.Slots;
+        }
+        finally
+        {
+            // The keys of an interrupted window have moved too, and the window that resumes it doesn't see them.
+            if (!committed.IsEmpty || keys.Moved > 0)
+            {
+                context.Tally.Slots(window.From, window.To, committed, keys.Moved,
+                    (long)(keys.Moved * window.BytesPerKey), window.IsResumed);
+            }
+        }
+        if (!window.IsResumed)
+            await context.Arrivals.ConfirmAsync(masters, arrival);
+    }
+
+    private async Task MoveAndCommitAsync(SlotWindow window, KeyMover keys, List<(int Slot, long Keys)> counts)
+    {
         IReadOnlyList<RespCommand> opening =
             [.. window.Slots.Select(slot => SlotCommands.Migrating(slot, window.ToId))];
         var left = counts;
@@ -54,10 +75,6 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             // Keys that are listed but don't move (such as expired ones while clients are paused) need time.
             await wait.PauseAsync(context.Abort);
         }
-        context.Tally.Slots(window.From, window.To, window.Slots, keys.Moved,
-            (long)(keys.Moved * window.BytesPerKey), window.IsResumed);
-        if (!window.IsResumed)
-            await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using Redis.Tests.Harness;
 using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Info;
 
@@ -116,6 +117,25 @@ public sealed class RejectedImportTests
         Assert.Contains(nodes.Sent, sent => sent.Is("MIGRATE"));
         await cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
         await cluster.Keys.AssertAllAsync();
+    }
+
+    [Fact]
+    public async Task RunAsync_WindowIsInterruptedAndResumed_CountsEveryMovedKey()
+    {
+        await using var cluster = await MoveCluster.StartAsync();
+        await cluster.Keys.FillAsync(4000);
+        var nodes = cluster.Watch();
+        var commits = 0;
+        nodes.Before = batch => batch.Any(IsCommitAtDestination) && Interlocked.Increment(ref commits) == 5
+            ? throw new MoveTroubleException("the link is down")
+            : Task.CompletedTask;
+
+        var outcome = await cluster.MoveAsync(cluster.Out, new MoveOptions { Method = MigrationMethod.Windows }, nodes);
+
+        Assert.NotEqual(0, outcome.Resumed);
+        Assert.Equal((await cluster.ViewAsync(cluster.Master(3))).KeyCount, outcome.Moves.Sum(move => move.Keys));
+
+        bool IsCommitAtDestination(SentCommand sent) => sent.IsSetSlot("NODE") && sent.Member == cluster.Master(3);
     }
 
     private static WatchedNodes FenceAtImport(MoveCluster cluster, int number)
