@@ -123,6 +123,7 @@ public sealed class RejectedImportTests
     public async Task RunAsync_WindowIsInterruptedAndResumed_CountsEveryMovedKey()
     {
         await using var cluster = await MoveCluster.StartAsync();
+        var request = cluster.Out with { Target = await cluster.PreviewAsync(cluster.Out) };
         await cluster.Keys.FillAsync(4000);
         var nodes = cluster.Watch();
         var commits = 0;
@@ -130,7 +131,7 @@ public sealed class RejectedImportTests
             ? throw new MoveTroubleException("the link is down")
             : Task.CompletedTask;
 
-        var outcome = await cluster.MoveAsync(cluster.Out, new MoveOptions { Method = MigrationMethod.Windows }, nodes);
+        var outcome = await cluster.MoveAsync(request, new MoveOptions { Method = MigrationMethod.Windows }, nodes);
 
         Assert.NotEqual(0, outcome.Resumed);
         Assert.Equal((await cluster.ViewAsync(cluster.Master(3))).KeyCount, outcome.Moves.Sum(move => move.Keys));
