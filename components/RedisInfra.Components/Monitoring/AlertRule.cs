@@ -22,6 +22,7 @@ internal sealed record AlertRule(
 
         "RedisReplicationBroken", "RedisReplicationLagging", "RedisReplicationLagGrowing", "RedisFullSyncsRepeating",
         "RedisWritesLackReplicas", "RedisNoFailoverTarget", "RedisFailover", "RedisFailsOverOften",
+        "RedisAwaitsMaster",
 
         "RedisSentinelDown", "RedisSentinelNotScraped", "RedisSentinelMasterDown", "RedisSentinelTooFew",
         "RedisSentinelsDisagree", "RedisProxiesDown",

@@ -14,6 +14,12 @@ internal static class FailoverAlerts
         if (!monitored.HasReplicas)
             yield break;
 
+        yield return new(
+            "RedisAwaitsMaster", $"{AgentMetrics.AwaitsMaster}{MetricsSource.AgentSeries(name, ns)} == 1", "0m",
+            AlertSeverity.Critical, "The master of pod {{ $labels.pod }} is absent, and no replica may replace it",
+            $"The replica lacks keys that the master has. redisinfra status -n {ns} says what is missing. Bring the "
+                + $"master back, or give these keys up with redisinfra failover {name} --lost -n {ns}.");
+
         var lastFailover = AgentMetrics.LastFailover + MetricsSource.AgentSeries(name, ns);
         yield return new(
             "RedisFailover", $"time() - max by (namespace, pod) (max_over_time({lastFailover}[15m])) < 900", "0m",

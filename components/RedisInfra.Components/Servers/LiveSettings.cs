@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Contract.Memory;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
@@ -39,7 +40,9 @@ internal static class LiveSettings
                 .OrderBy(directive => directive.Key, StringComparer.Ordinal)
                 .Select(directive => $"{directive.Key} {directive.Value}\n");
             var minReplicas = server.RequiredReplicas is { } count ? $"{WriteFence.ReplicasSetting} {count}\n" : "";
-            return $"maxmemory-policy {server.Args.MaxMemoryPolicy.Word()}\n{string.Concat(lines)}{share}{minReplicas}";
+            var policy = $"maxmemory-policy {server.Args.MaxMemoryPolicy.Word()}\n";
+            var cache = server.Args.Cache ? $"{PodLayout.CacheLine}\n" : "";
+            return string.Concat([policy, .. lines, share, minReplicas, cache]);
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>

@@ -53,10 +53,11 @@ public sealed class RedisServerArgs : ResourceArgs
     public RedisMaxMemoryPolicy MaxMemoryPolicy { get; set; }
 
     /// <summary>
-    /// Whether the keys can be computed again. Every update may then lose or evict keys without asking for consent.
+    /// Whether the keys can be computed again. Every update may then lose or evict keys without asking for consent,
+    /// and a failover also elects a replica that is far behind.
     /// </summary>
     /// <value>false unless set.</value>
-    [OnChange(ChangeKind.Nothing)]
+    [OnChange(ChangeKind.Live)]
     public bool Cache { get; set; }
 
     /// <summary>

@@ -27,8 +27,8 @@ internal static class NodeObserver
         RespCommand.Create("CONFIG", "GET", FormationDefaults.SyncDelay),
         FunctionLibrary.ListCommand,
         RespCommand.Create("CONFIG", "GET", ReplicaMigrationMarker.Setting),
-        RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL"),
-        RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS"),
+        SlotMigrations.RedisList,
+        SlotMigrations.ValkeyList,
         ReplicaMigrationMarker.ReadCommand,
     ];
 

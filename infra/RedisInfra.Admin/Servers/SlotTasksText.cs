@@ -12,17 +12,9 @@ namespace RedisInfra.Admin.Servers;
 /// </summary>
 internal static class SlotTasksText
 {
-    private static readonly string[] s_ended = ["completed", "success", "failed", "cancelled", "canceled"];
-
     /// <summary>The migrations that haven't ended; none if the server knows neither command.</summary>
     public static ImmutableArray<SlotTask> Read(RespValue redis, RespValue valkey) =>
-        [.. redis.Items.Concat(valkey.Items).Select(task => task.ToFields()).Where(IsActive).Select(ReadTask)];
-
-    /// <summary>Whether a state means that a migration has ended.</summary>
-    public static bool HasEnded(string state) => s_ended.Contains(state);
-
-    private static bool IsActive(Dictionary<string, string> fields) =>
-        fields.TryGetValue("state", out var state) && !HasEnded(state);
+        [.. SlotMigrations.Active(redis, valkey).Select(ReadTask)];
 
     private static SlotTask ReadTask(Dictionary<string, string> fields)
     {

@@ -47,7 +47,7 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         try
         {
             if (request is not var (credential, call))
-                return new(AgentOutcome.Unavailable, "its agent is from another version, and doesn't know this call");
+                return AgentReply.UnknownCall;
             if (!IsPassword(credential, pod.Access.AdminPassword))
             {
                 return new(

@@ -16,7 +16,7 @@ namespace RedisInfra.Agent.Cluster;
 /// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
 /// While all is well, only the <see cref="LagWatcher"/> and the <see cref="SpreadCoordinator"/> query other members.
 /// </summary>
-internal sealed class ClusterMemberSupervisor : ServerSupervisor
+internal sealed class ClusterMemberSupervisor : MemberSupervisor
 {
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
 
@@ -42,7 +42,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly NewMemberJoiner _joiner;
     private readonly CopyGuard _copy;
     private readonly ElectionGuard _elections;
-    private readonly ServerFence _fence;
+    private readonly SlotMoveGuard _moves;
+    private readonly FenceGuard _fence;
     private State _state;
 
     public ClusterMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Cluster, planner)
@@ -62,8 +63,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _retiring = new RetiringMember(pod, Server);
         _joiner = new NewMemberJoiner(Files, Server, _peers);
         _copy = new CopyGuard(Files, Server, _peers);
-        _elections = new ElectionGuard(Files, Server);
-        _fence = new ServerFence(Files, Server);
+        _moves = new SlotMoveGuard(Files, Server, Eligibility);
+        _elections = new ElectionGuard(Files, Server, Eligibility, _moves, new(pod, _peers, Wake));
+        _fence = new FenceGuard(Files, Server, new(pod, _peers, Wake));
     }
 
     public override AgentStatus Status
@@ -75,7 +77,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
                 return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
             if (status.IsReady && (_fence.Reason ?? _joiner.Problem ?? _copy.Problem) is { } problem)
                 return status with { IsReady = false, Reason = problem };
-            return Lag.Review(status);
+            return Eligibility.Review(status);
         }
     }
 
@@ -83,13 +85,19 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     public override TimeSpan StopTimeout => AgentTimeouts.ClusterStop;
 
+    protected override string? FenceReason => _fence.Reason;
+
+    protected override bool IsImporting => _moves.Hold?.Arriving.Count > 0;
+
     public override async Task RunAsync() => await await Task.WhenAny(
-        ServePeersAsync(_responder.AnswerAsync), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
+        new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
         new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
 
     public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
     {
         AgentCall.HoldRoles hold => Task.FromResult(_roles.Hold(hold)),
+        AgentCall.HoldForMove hold => ChangeAsync(() => _elections.HoldForMoveAsync(hold)),
+        AgentCall.FindDrift => _moves.HideOwnChangesAsync(() => base.AnswerAsync(call)),
         AgentCall.SwitchOver request => SwitchOverAsync(request, PromotionCauses.Requested),
         AgentCall.Retire => ChangeAsync(_retiring.RetireAsync),
         _ => base.AnswerAsync(call),
@@ -97,7 +105,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
     {
-        Fence = _fence.Reason,
         IsStopped = _state.StoppedAt is not null,
         IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
     };
@@ -109,6 +116,14 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             ? _peers.EndPointOf(_clusterFiles.Names.HostOf(master), PodLayout.PeerPort)
             : null;
     }
+
+    protected override Task<PeerMessage> AnswerPeerAsync(PeerMessage question) => _responder.AnswerAsync(question);
+
+    protected override async Task<bool> IsSuccessorAsync(string replica, string replicationId) =>
+        await _peers.QueryAsync(replica, s_answerTimeout) is { HasData: true, Nodes.Self.HasSlots: true } report
+        && report.Previous.Id == replicationId;
+
+    protected override Task GuardElectionAsync(InfoText? info) => _elections.StepAsync(info, _copy.HasWrongMaster);
 
     protected override Task AnnouncePromotionAsync() =>
         Task.WhenAll(base.AnnouncePromotionAsync(), new ClusterClientCloser(Pod, Server).AfterPromotionAsync());
@@ -139,6 +154,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     protected override async Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server)
     {
         _state = _state with { Observed = server };
+        await base.ReviewAsync(decision, server);
         if (decision.Step == ServerStep.Start && _clusterFiles.ReadSavedData() is not SavedData.None)
             Files.Save(Files.State with { HasJoined = true });
 
@@ -218,6 +234,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         if (next.Step != NodeStep.Start || decision.Step != ServerStep.Prepare)
             return decision;
 
+        Replacement.NoteSuccessor();
         _clusterFiles.ChooseBusPort(input.KnownNodes);
         _state = _state with { StatusWithoutServer = ClusterMemberStatus.Unknown, StoppedAt = null };
         return decision with { Reason = next.Reason };
@@ -246,6 +263,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             Round = round,
             LastPosition = _state.LastPosition,
             ReplicationId = _clusterFiles.ReplicationId,
+            IsGivenUp = Replacement.IsGivenUp,
             Order = _actions.LastOrder,
         };
     }
@@ -278,11 +296,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             return false;
         var info = InfoText.Parse(replies[2].IsError ? replies[0].Text : $"{replies[0].Text}\n{replies[2].Text}");
         _state = _state with { LastPosition = MasterPosition.From(info) };
-        var isMaster = info.Text("role") == "master";
-        var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
-        Lag.Step(isMaster, info.Text("master_replid"), offset);
         RejoinOnce();
-        await ReviewFenceAsync();
+        await _fence.StepAsync(info, MinReplicas);
 
         var hasDiskError = replies[1].ErrorCode == "MISCONF";
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError, isRetired: await _retiring.ReviewAsync());
@@ -301,22 +316,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         }
 
         var hasJustLostLink = await _copy.StepAsync(info, _joiner.AwaitsRole);
-        await _elections.StepAsync(info, _copy.AwaitsFirstSync);
+        await _moves.StepAsync(info);
         return hasJustLostLink || isSwitchingOver;
-    }
-
-    /// <summary>Lifts the fence with which every server starts, as soon as that is safe.</summary>
-    private async Task ReviewFenceAsync()
-    {
-        if (!await _fence.IsClosedAsync(MinReplicas))
-            return;
-
-        // The members that were heard have told the server of an election before it lists its slots.
-        var heard = await Server.ReadHeardMembersAsync();
-        if (ShardRole.MayHaveMissedElection(await Server.ReadNodesAsync(), heard))
-            await _fence.CloseAsync("it hasn't heard most masters since its start, and may have been replaced");
-        else
-            await _fence.OpenAsync(_fence.Reason is null ? null : "it has heard most masters, or has no slots");
     }
 
     /// <summary>

@@ -69,14 +69,29 @@ internal sealed class ClusterPeers(ServerFiles files)
         await Requests.TryAsync(_pod.Time, s_orderTimeout, deadline => QueryAgentAsync(host, order, deadline));
     }
 
-    public async Task<NodeReport?> QueryAsync(string host, TimeSpan timeout)
+    public async Task<NodeReport?> QueryAsync(string host, TimeSpan timeout) =>
+        (await QueryStatusAsync(host, serverHost: host, timeout))?.ToReport(files.Access.PingSeconds);
+
+    /// <summary>Queries members at the same time. Their servers are asked by IP, so this works without DNS.</summary>
+    /// <param name="members">Lines of CLUSTER NODES.</param>
+    /// <param name="timeout">The time for an agent, and then again for its server.</param>
+    /// <returns>The members that were reached, with null for those whose servers didn't describe themselves.</returns>
+    public async Task<Dictionary<NodeId, NodeReport?>> ReachAsync(IReadOnlyList<NodeRecord> members, TimeSpan timeout)
     {
-        var answer = await Requests.TryAsync(_pod.Time, timeout, deadline => QueryAgentAsync(host, null, deadline));
-        _tickets[host] = answer?.Ticket;
-        var status = answer is not null
-            ? answer.ClusterMember
-            : await Requests.TryAsync(_pod.Time, timeout, deadline => QueryServerAsync(host, null, deadline));
-        return status?.ToReport(files.Access.PingSeconds);
+        var names = files.Cluster.Names;
+        var statuses = await Task.WhenAll(
+            members.Select(member => QueryStatusAsync(names.HostOf(member), member.Ip, timeout)));
+        var reached = new Dictionary<NodeId, NodeReport?>();
+        foreach (var (member, status) in members.Zip(statuses).Where(answer => answer.Second is not null))
+        {
+            var report = status!.ToReport(files.Access.PingSeconds);
+            if (report?.Nodes?.Self is not { } self)
+                reached[member.Id] = null;
+            else if (self.Id == member.Id)
+                reached[member.Id] = report;
+        }
+
+        return reached;
     }
 
     /// <returns>Null if the member's agent doesn't answer, or is from a version that doesn't spread masters.</returns>
@@ -90,6 +105,15 @@ internal sealed class ClusterPeers(ServerFiles files)
             return null;
         _tickets[host] = answer.Ticket;
         return answer.Role;
+    }
+
+    private async Task<ClusterMemberStatus?> QueryStatusAsync(string host, string serverHost, TimeSpan timeout)
+    {
+        var answer = await Requests.TryAsync(_pod.Time, timeout, deadline => QueryAgentAsync(host, null, deadline));
+        _tickets[host] = answer?.Ticket;
+        return answer is not null
+            ? answer.ClusterMember
+            : await Requests.TryAsync(_pod.Time, timeout, deadline => QueryServerAsync(serverHost, null, deadline));
     }
 
     private async Task<PeerMessage?> QueryAgentAsync(

@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Servers;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Agent.Cluster;
 
@@ -9,15 +10,10 @@ internal static class ClusterSettings
 {
     public const string NodeTimeout = "cluster-node-timeout";
     public const string NoFailover = "cluster-replica-no-failover";
-    public const string Title = "proc-title-template";
+    public const string Title = ElectionMark.Setting;
 
     /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
     public const string StoppingTitle = "{title} {listen-addr} " + ServerSetup.StoppingMark;
-
-    /// <summary>The process title of a replica that starts no election, but accepts a failover order.</summary>
-    public const string CutOffTitle = "{title} {listen-addr} " + ServerSetup.CutOffMark;
-
-    private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
 
     /// <inheritdoc cref="AgentTimeouts.RetiredTimeoutMs"/>
     public static readonly string RetiredTimeout = $"{AgentTimeouts.RetiredTimeoutMs}";
@@ -27,5 +23,8 @@ internal static class ClusterSettings
 
     /// <summary>The declared values of the <see cref="Marked"/> settings.</summary>
     public static KeyValuePair<string, string>[] Unmarked(ServerFiles files) =>
-        [new(NoFailover, files.DeclaredValue(NoFailover, "no")), new(Title, files.DeclaredValue(Title, DefaultTitle))];
+    [
+        new(NoFailover, files.DeclaredValue(NoFailover, "no")),
+        new(Title, files.DeclaredValue(Title, ElectionMark.NoTitle)),
+    ];
 }

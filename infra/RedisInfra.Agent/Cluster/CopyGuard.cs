@@ -36,10 +36,10 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
     public string? Problem => _state.Problem;
 
     /// <summary>
-    /// Whether the member is or was the replica of a stray, and hasn't copied its shard's master since. It has none of
-    /// the shard's keys, but Redis counts its link to the stray, and would elect it.
+    /// Whether the member is a stray. As the replica of a stray, it has none of the shard's keys, but Redis counts that
+    /// link, and would elect it as soon as it follows its shard's master.
     /// </summary>
-    public bool AwaitsFirstSync => _state.AwaitsFirstSync;
+    public bool HasWrongMaster => _state.StraySince is not null;
 
     /// <summary>Begins anew while no server runs.</summary>
     /// <param name="known">The nodes.conf with which the next server starts.</param>
@@ -109,9 +109,7 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
         if (replication.Text("master_link_status") != "down")
         {
             var isStale = ReplicaLink.IsStale(replication, files.Access.PingSeconds);
-            // Until a review has found the role right, this may still be the link to the stray.
-            var awaitsFirstSync = _state is { AwaitsFirstSync: true, StraySince: not null };
-            _state = _state with { LinkLostAt = null, HasSeenLink = true, AwaitsFirstSync = awaitsFirstSync };
+            _state = _state with { LinkLostAt = null, HasSeenLink = true };
             return isStale ? "it doesn't hear its master" : null;
         }
 
@@ -151,25 +149,20 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
         if (ShardRole.MissedMaster(known, names) is not { } master)
         {
             _state = _state with { StraySince = null };
-            return ShardRole.MayBeReplaced(known) ? "it is cut off, and a replica may have replaced it" : null;
+            return null;
         }
 
         var host = names.HostOf(master);
         var problem = $"it doesn't copy {host}, which has the slots of its shard";
         var since = _state.StraySince ?? _pod.Time.GetTimestamp();
-        _state = _state with
-        {
-            StraySince = since,
-            Problem = _state.Problem ?? problem,
-            AwaitsFirstSync = known.Self!.IsReplica,
-        };
+        _state = _state with { StraySince = since, Problem = _state.Problem ?? problem };
         var patience = ShardRole.Patience(wereInOneShard: _state.ShardAtStart.Contains(master.Id));
         if (_pod.IsLeaving || _pod.Time.GetElapsedTime(since) < patience)
             return problem;
 
         var answer = await peers.QueryAsync(host, s_answerTimeout);
         var contents = (await server.InfoAsync("persistence", "memory", "keyspace")).Contents;
-        if (ShardRole.Obstacle(known.Self, contents, master, answer) is { } obstacle)
+        if (ShardRole.Obstacle(known.Self!, contents, master, answer) is { } obstacle)
             return $"{problem}: {obstacle}";
 
         // The role may have changed while the master answered.
@@ -217,8 +210,5 @@ internal sealed class CopyGuard(ServerFiles files, LocalServer server, ClusterPe
 
         /// <summary>The timestamp since which the member has a <see cref="ShardRole.MissedMaster"/>.</summary>
         public long? StraySince { get; init; }
-
-        /// <inheritdoc cref="CopyGuard.AwaitsFirstSync"/>
-        public bool AwaitsFirstSync { get; init; }
     }
 }

@@ -1,5 +1,6 @@
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Contract.Cluster;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -28,7 +29,7 @@ internal static class MemberStatusReader
 
         // A master that stops must wait for a replica that only delays its own election.
         var values = settings.Items.Select(value => value.Text).ToList();
-        var isNeverElected = values.Contains("yes") && !values.Contains(ClusterSettings.CutOffTitle);
+        var isNeverElected = values.Contains("yes") && !values.Contains(ElectionMark.Title);
         return new()
         {
             Nodes = nodes.Text,

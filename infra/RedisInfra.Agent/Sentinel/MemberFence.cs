@@ -1,6 +1,7 @@
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Sentinel.Planning;
 using RedisInfra.Agent.Servers;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Sentinel;
 
 namespace RedisInfra.Agent.Sentinel;

@@ -49,6 +49,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         {
             IsMasterDown = flags.Contains("s_down"),
             SilenceMs = describesMaster ? ParseNumber(fields["last-ok-ping-reply"]) : 0,
+            HasHeardMaster = describesMaster && fields["runid"] != "",
             IsPromoting = flags.Contains("failover_in_progress"),
             HasSeenReplica = describesMaster && fields["role-reported"] == "slave",
             DownAfterMs = (int)ParseNumber(fields["down-after-milliseconds"]),

@@ -7,6 +7,7 @@ using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Events;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Sentinel;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Sentinel;
@@ -186,7 +187,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
 
     private SentinelReport WithInterruption(SentinelReport report)
     {
-        if (report.SilenceMs >= MasterFence.MinSilence.TotalMilliseconds)
+        if (report.SilenceMs >= WriteFence.MinSilence.TotalMilliseconds)
             _interruption = new(report.Term.Master, Pod.Time.GetTimestamp());
         var wasInterrupted = _interruption is var (master, at) && master == report.Term.Master
             && Pod.Time.GetElapsedTime(at) < s_steadyTime;

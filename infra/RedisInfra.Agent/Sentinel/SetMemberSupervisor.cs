@@ -13,13 +13,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Agent.Sentinel;
 
 /// <summary>Supervises a member of a Sentinel set, and executes the decisions of <see cref="MemberPlanner"/>.</summary>
-internal sealed class SetMemberSupervisor : ServerSupervisor
+internal sealed class SetMemberSupervisor : MemberSupervisor
 {
-    private const int DefaultPriority = 100;
-
-    /// <summary>Sentinels never promote a replica with this priority.</summary>
-    private const int NoPriority = 0;
-
     private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_minPollInterval = TimeSpan.FromMilliseconds(10);
 
@@ -34,6 +29,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly ProxyResponder _proxies;
     private readonly SetPeers _peers;
     private readonly MemberFence _fence;
+    private readonly PriorityGuard _priority;
     private readonly ClientLockout _lockout;
     private readonly LostWriteWatcher _writes;
     private State _state;
@@ -51,6 +47,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _reporter = new MemberReporter(Files, Server, _terms, Lag);
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning);
         _fence = new MemberFence(Files, Server);
+        _priority = new PriorityGuard(Files, Server, Eligibility);
         _lockout = new ClientLockout(Files, Server);
         _writes = new LostWriteWatcher(pod);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
@@ -67,19 +64,18 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 return status with { IsReady = false, Reason = "it is fenced, and refuses writes" };
             var isLinked = _state.LinkedAt is { } linkedAt && Pod.Time.GetElapsedTime(linkedAt) < s_readyWithoutLink;
             var isCopy = Files.State.HasJoined && isLinked;
-            return Lag.Review(status with { IsReady = isCopy, Reason = _state.Decision.Reason });
+            return Eligibility.Review(status with { IsReady = isCopy, Reason = _state.Decision.Reason });
         }
     }
 
     public override Task MayStop => _mayStop.Task;
 
+    protected override string? FenceReason => _fence.Reason;
+
     /// <summary>The server may have the fence of the previous agent, for which this agent has no reason yet.</summary>
     private bool IsFenced => _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
 
     private int Port => Files.Access.InternalPort(PodLayout.ServerPort);
-
-    public override async Task RunAsync() =>
-        await await Task.WhenAny(ServePeersAsync(_peers.AnswerAsync), base.RunAsync());
 
     public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
         ProxyRequest.Parse(path) is { } check
@@ -93,11 +89,23 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _ => base.AnswerAsync(call),
     };
 
-    protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
+    protected override async Task<HealthReport> CheckHealthAsync() =>
+        await base.CheckHealthAsync() with { MissingQuorum = _state.MissingQuorum };
+
+    protected override Task<PeerMessage> AnswerPeerAsync(PeerMessage question) => _peers.AnswerAsync(question);
+
+    protected override Task GuardElectionAsync(InfoText? info) => _priority.StepAsync(info);
+
+    protected override async Task<bool> IsSuccessorAsync(string replica, string replicationId) =>
+        await _peers.QueryMemberAsync(replica) is { Phase: MemberPhase.Running, IsMaster: true } report
+        && report.Contents == Contents.Keys && report.PreviousId == replicationId;
+
+    protected override async Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server)
     {
-        Fence = _fence.Reason,
-        MissingQuorum = _state.MissingQuorum,
-    };
+        await base.ReviewAsync(decision, server);
+        var isHeldBack = decision.Step == ServerStep.Prepare && Replacement.IsGivenUp;
+        return isHeldBack ? new(ServerStep.Wait, ReplacedMasterGuard.GivenUp) : decision;
+    }
 
     protected override async Task<EndPoint?> FindMasterAgentAsync()
     {
@@ -141,7 +149,11 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         if (!hasNews && !_peers.IsQueryDue(queryInterval))
             return ServingInterval;
 
+        var askedAt = Pod.Time.GetUtcNow();
         var set = await ObserveAsync(self, hasNews);
+        _priority.Hear(self, set, askedAt);
+        if (set.Master is not null)
+            Replacement.NoteSuccessor();
         OtherCopy = MemberPlanner.CopyOf(self, set);
         PeerWithData = MemberPlanner.PeerWithData(self, set);
         _state = _state with
@@ -223,8 +235,6 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         var isSteadyMaster = isRunning && self is { IsMaster: true, IsSwitchingOver: false };
         if (isRunning && (self.IsMaster || self.IsLinkUp))
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
-        if (isRunning)
-            Lag.Step(self.IsMaster, self.ReplicationId!, self.Offset);
         if (isRunning && self.IsMaster)
             _writes.NoteMaster(new(self.ReplicationId!, self.Offset, self.Changes));
         if (self.IsLinkStale)
@@ -258,6 +268,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         if (self.Phase != MemberPhase.Running)
             return ServingInterval;
         var isSettled = _state.Decision.Step == MemberStep.Stay && !IsFenced && !_lockout.IsActive
+            && !Eligibility.NeedsTestimony && Eligibility.Awaited is null
             && MemberPlanner.IsSettled(self, _peers.DeclaredMembers, Port);
         return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
     }
@@ -290,16 +301,16 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
                 await Server.SendAsync("REPLICAOF", decision.Other!, $"{Port}");
                 break;
             case MemberStep.Join:
-                await SetPriorityAsync(DefaultPriority, hasJoined: true);
+                await SetPriorityAsync(isPromotable: true, hasJoined: true);
                 break;
             case MemberStep.Decline:
-                await SetPriorityAsync(NoPriority, self.HasJoined);
+                await SetPriorityAsync(isPromotable: false, self.HasJoined);
                 break;
             case MemberStep.Detach:
                 if (self.IsMaster)
                     await _lockout.BeginAsync();
                 await FollowNobodyAsync();
-                await SetPriorityAsync(NoPriority, hasJoined: false);
+                await SetPriorityAsync(isPromotable: false, hasJoined: false);
                 break;
             case MemberStep.Promote:
                 await Server.SendAsync("REPLICAOF", "NO", "ONE");
@@ -331,13 +342,13 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private Task<RespValue> FollowNobodyAsync() =>
         Server.SendAsync(["REPLICAOF", .. ServerConfiguration.Nobody.Split(' ')]);
 
-    /// <param name="priority">The setting replica-priority.</param>
+    /// <param name="isPromotable">Whether Sentinels may promote the member, unless it is barred.</param>
     /// <param name="hasJoined">
     /// Whether the member has joined the set. Only then does its ACL let Sentinels change its role.
     /// </param>
-    private async Task SetPriorityAsync(int priority, bool hasJoined)
+    private async Task SetPriorityAsync(bool isPromotable, bool hasJoined)
     {
-        await Server.SetAsync("replica-priority", $"{priority}");
+        await _priority.SetAsync(isPromotable);
         if (hasJoined == Files.State.HasJoined)
             return;
         Files.Save(Files.State with { HasJoined = hasJoined, AppliedAccessVersion = null });
@@ -347,7 +358,12 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private async Task<MemberReport> ReportAsync()
     {
         var report = await _reporter.ReportAsync();
-        return report with { IsCandidate = _state.Decision.Step is MemberStep.Campaign or MemberStep.Promote };
+        return report with
+        {
+            IsCandidate = _state.Decision.Step is MemberStep.Campaign or MemberStep.Promote,
+            IsBarred = Eligibility.IsBarred,
+            IsGivenUp = Replacement.IsGivenUp,
+        };
     }
 
     /// <summary>Only the supervisor's loop, and calls that hold its lock, write this state.</summary>

@@ -81,7 +81,7 @@ internal sealed class SetPeers
         var answers = await Task.WhenAll(
             hosts.Select(host => _peers[host].QueryAsync(sentinels.Contains(host), own.HasNews)));
 
-        var reports = answers.Append(own).ToList();
+        var reports = answers.Where(answer => answer?.Member is not { IsGivenUp: true }).Append(own).ToList();
         var isMaster = own.Member is { Phase: MemberPhase.Running, IsMaster: true };
         var acknowledging = isMaster ? own.Member!.InSync! : [];
         var set = new SentinelObservation(
@@ -98,6 +98,10 @@ internal sealed class SetPeers
 
         Witness? WitnessOf(string host) => _peers[host].WitnessAt(startedAt);
     }
+
+    /// <summary>Asks one member, also while <see cref="QueryAsync"/> runs; null without an answer.</summary>
+    public async Task<MemberReport?> QueryMemberAsync(string host) =>
+        (await new SetPeer(_files, _directory, host).QueryAsync(isSentinel: false, hasNews: false))?.Member;
 
     private List<string> TakeHostsWithNews()
     {

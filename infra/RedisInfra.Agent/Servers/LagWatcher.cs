@@ -1,7 +1,6 @@
 using System.Net;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
-using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 
@@ -9,7 +8,7 @@ namespace RedisInfra.Agent.Servers;
 
 /// <summary>
 /// Measures the lag of replication in seconds. A master's agent remembers its server's offsets, and a replica's agent
-/// asks for them. Without an answer, the last answer still applies.
+/// asks for them.
 /// </summary>
 /// <param name="pod">The pod.</param>
 /// <param name="findMasterAgent">Where the agent of this replica's master listens; null if that isn't known.</param>
@@ -18,81 +17,82 @@ internal sealed class LagWatcher(Pod pod, Func<Task<EndPoint?>> findMasterAgent)
     /// <summary>A replica that has the master's latest offset can't be far behind before twice this time.</summary>
     private static readonly TimeSpan s_intervalWhileCurrent = MasterOffsets.MaxLag / 2;
 
-    private static readonly TimeSpan s_intervalWhileBehind = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_intervalWhileBehind = TimeSpan.FromMilliseconds(900);
 
     /// <summary>The question shares a congested link with the replication, and nothing waits for the answer.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(5);
 
-    private static readonly string s_farBehind =
-        $"this replica lacks writes that its master took over {MasterOffsets.MaxLag.TotalSeconds:0} s ago";
-
     private readonly long _startedAt = pod.Time.GetTimestamp();
     private OffsetHistory _own = new("");
-    private MasterOffsets? _master;
-    private EndPoint? _masterAgent;
-    private Task _query = Task.CompletedTask;
-    private TimeSpan? _askedAt;
-    private bool _wasFarBehind;
+    private Upstream _upstream = new("");
 
-    /// <summary>The answer for a replica's agent.</summary>
-    public MasterOffsets Offsets
-    {
-        get
-        {
-            var own = _own;
-            return new(own.ReplicationId, own.Latest, Due: own.OffsetAt(Now - MasterOffsets.MaxLag));
-        }
-    }
+    /// <summary>The answer for a replica's agent; null unless the server was a master when it last answered.</summary>
+    public MasterOffsets? Offsets { get; private set; }
 
     /// <summary>The offset that a replica of this master must have acknowledged to be in sync.</summary>
     public long InSyncOffset => _own.OffsetAt(Now - ReplicaLink.InSyncLag);
 
-    private bool IsFarBehind => _own is var own && _master?.IsFarAheadOf(own.ReplicationId, own.Latest) is true;
+    /// <summary>The latest answer of the agent of this replica's master; null without one.</summary>
+    public MasterAnswer? Answer => _upstream.Answer;
 
     private TimeSpan Now => pod.Time.GetElapsedTime(_startedAt);
 
-    /// <summary>Makes a replica unready that is far behind. Any other reason to be unready comes first.</summary>
-    public AgentStatus Review(AgentStatus status) => status.IsReady && IsFarBehind
-        ? status with { IsReady = false, IsFarBehind = true, Reason = s_farBehind }
-        : status;
-
-    /// <summary>Called in each step of the supervisor in which the server runs.</summary>
-    public void Step(bool isMaster, string replicationId, long offset)
+    /// <summary>Called with each answer of a server that has loaded its data.</summary>
+    /// <param name="info">The answer to INFO.</param>
+    /// <param name="isImporting">See <see cref="MasterOffsets.IsImporting"/>.</param>
+    public void AddSample(InfoText info, bool isImporting)
     {
-        _own = _own.Add(replicationId, offset, Now);
-        LogChange();
+        _own = _own.Add(info, Now);
+        Offsets = info.Text("role") == "master" ? _own.Offsets with { IsImporting = isImporting } : null;
+        if (info.Text("master_host") != _upstream.Address)
+            _upstream = new(info.Text("master_host"));
+    }
 
-        var isCurrent = _master?.IsReachedAt(replicationId, offset) is true;
-        var interval = isCurrent ? s_intervalWhileCurrent : s_intervalWhileBehind;
-        if (isMaster || !_query.IsCompleted || Now - _askedAt < interval)
+    /// <summary>
+    /// Asks the master's agent in the background, if that is due. It goes on while the own server hangs, because that
+    /// is when a replica falls behind.
+    /// </summary>
+    /// <param name="replica">The server's last answer.</param>
+    /// <param name="isAnswering">Whether that answer is new.</param>
+    public void Ask(ReplicaState replica, bool isAnswering)
+    {
+        var upstream = _upstream;
+        var hasAll = upstream.Answer?.Offsets.IsReachedAt(replica.ReplicationId, replica.Offset) is true;
+        var interval = hasAll && replica.IsCurrent && isAnswering ? s_intervalWhileCurrent : s_intervalWhileBehind;
+        if (Now - upstream.AskedAt < interval)
             return;
-        _askedAt = Now;
-        _query = QueryAsync(replicationId);
+        upstream.AskedAt = Now;
+        _ = QueryAsync(upstream, maySearch: isAnswering);
     }
 
-    private void LogChange()
+    private async Task QueryAsync(Upstream upstream, bool maySearch)
     {
-        var isFarBehind = IsFarBehind;
-        if (isFarBehind != _wasFarBehind)
-            pod.Log.Write("lag", isFarBehind ? s_farBehind : "this member is no longer far behind");
-        _wasFarBehind = isFarBehind;
+        // The search takes CLUSTER NODES, which is long in a large cluster. So it is only repeated after a failure.
+        if (maySearch && !upstream.HasAnswered)
+            upstream.Agent = await Requests.TryAsync(findMasterAgent) ?? upstream.Agent;
+        if (upstream.Agent is not { } agent)
+            return;
+
+        var askedAt = pod.Time.GetUtcNow();
+        var answer = await Requests.TryAsync(
+            pod.Time, s_answerTimeout,
+            deadline => pod.QueryPeerAsync(agent, new(pod.Host) { AsksForOffsets = true }, deadline));
+        upstream.HasAnswered = answer?.Offsets is not null;
+        if (answer?.Offsets is { } offsets && !(upstream.Answer?.AskedAt > askedAt))
+            upstream.Answer = new(offsets, askedAt);
     }
 
-    private async Task QueryAsync(string replicationId)
+    /// <summary>The questions to one master. A late answer of a former master changes nothing.</summary>
+    private sealed class Upstream(string address)
     {
-        var answer = await Requests.TryAsync(pod.Time, s_answerTimeout, AskAsync);
-        _master = answer?.Offsets?.After(_master) ?? _master;
+        public string Address => address;
 
-        // The search takes CLUSTER NODES, which is long in a large cluster. So it is only repeated after a change.
-        if (answer?.Offsets?.ReplicationId != replicationId)
-            _masterAgent = null;
-    }
+        public EndPoint? Agent { get; set; }
 
-    private async Task<PeerMessage?> AskAsync(CancellationToken cancellationToken)
-    {
-        _masterAgent ??= await findMasterAgent();
-        return _masterAgent is null
-            ? null
-            : await pod.QueryPeerAsync(_masterAgent, new(pod.Host) { AsksForOffsets = true }, cancellationToken);
+        public TimeSpan? AskedAt { get; set; }
+
+        public bool HasAnswered { get; set; }
+
+        public MasterAnswer? Answer { get; set; }
     }
 }

@@ -31,7 +31,6 @@ internal class ServerSupervisor : RedisSupervisor
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
         _flushes = new FlushKeeper(Files, Server);
-        Lag = new LagWatcher(pod, FindMasterAgentAsync);
         if (kind != ServerKind.TestPod && Files.Memory is { Guard: not GuardMode.Off })
             _guard = new MemoryGuard(Files, AskMasterToSlowWritersAsync);
         pod.Events.Recorded += added =>
@@ -57,8 +56,6 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     public DataNeeds? Needs =>
         _state.Decision.IsReady && _latestInfo is { IsLoading: false } info ? DataNeeds.From(info) : null;
-
-    protected LagWatcher Lag { get; }
 
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>
     protected string? Damage => _state.Check?.Result.Damage;
@@ -115,17 +112,8 @@ internal class ServerSupervisor : RedisSupervisor
         return waitsForItsTurn ? report with { WriteError = null } : report;
     }
 
-    /// <summary>Answers other agents for as long as this agent runs.</summary>
-    /// <param name="answer">Answers the questions that aren't about memory or lag.</param>
-    protected Task ServePeersAsync(Func<PeerMessage, Task<PeerMessage>> answer) => Pod.ServePeersAsync(question =>
-    {
-        if (question.AsksForOffsets)
-            return Task.FromResult(new PeerMessage(Pod.Host) { Offsets = Lag.Offsets });
-        if (question.WriterWait is not { } wait)
-            return answer(question);
-        _guard?.SlowForReplica(wait);
-        return Task.FromResult(new PeerMessage(Pod.Host));
-    });
+    /// <summary>Gives this master's writers only one turn within the time, because a replica lacks memory.</summary>
+    protected void SlowWritersForReplica(TimeSpan wait) => _guard?.SlowForReplica(wait);
 
     /// <summary>Where the agent of this replica's master listens; null if that isn't known.</summary>
     protected virtual Task<EndPoint?> FindMasterAgentAsync() => Task.FromResult<EndPoint?>(null);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
@@ -13,14 +14,15 @@ internal sealed class FailoverCommand(IAnsiConsole console)
 
     private readonly Option<bool> _lost = new("--lost")
     {
-        Description = "Required: the machines of the masters are off. The masters' last writes may be lost.",
+        Description = "Required: the masters are given up, with the writes that their replicas lack.",
     };
 
     public Command Create()
     {
-        var command = new Command("failover", "Promote replicas in place of masters whose machines are off.")
+        var command = new Command("failover", "Promote replicas in place of masters that are lost.")
         {
             _deployment.Name, _lost, Approval.NodeIsOff, CommonOptions.Yes, CommonOptions.Stack,
+            NamespaceOptions.Namespace, NamespaceOptions.Context,
         };
         command.SetAction(RunAsync);
         return command;
@@ -32,8 +34,8 @@ internal sealed class FailoverCommand(IAnsiConsole console)
         if (!parsed.GetValue(_lost))
         {
             throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
-                "--lost", "This command is only for masters whose machines are off, and can lose their last writes.",
-                remedy: "To replace a master that runs, use `redisinfra switchover`. Otherwise add --lost."));
+                "--lost", "This command gives masters up, with the writes that their replicas lack.",
+                remedy: "To replace a master that works, use `redisinfra switchover`. Otherwise add --lost."));
         }
 
         var approval = new Approval(console, parsed);

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Placement;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
@@ -29,7 +30,7 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
 
         console.WriteLine(Consequences);
         await approval.RequireOffAsync(shown.Census, shown.Machines, cancellationToken);
-        await approval.RequireYesAsync(deployment.Name, "Go on without these machines?", cancellationToken);
+        await approval.RequireYesAsync(deployment.Name, "Go on without these servers?", cancellationToken);
 
         // The questions may have been open for minutes, in which a machine may have returned.
         var plan = await ReadAsync(cancellationToken);
@@ -41,6 +42,8 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
 
         await approval.RequireOffAsync(plan.Census, plan.Machines, cancellationToken);
 
+        if (!await StopAsync(plan.Stuck, cancellationToken))
+            return false;
         var isClusterDone = plan.Cluster is null || await RecoverClusterAsync(plan, plan.Cluster, cancellationToken);
         var areSetsDone = await Concurrently.SelectAsync(
             plan.Sets.Where(set => set.HasCopy), set => RecoverSetAsync(set, cancellationToken));
@@ -67,20 +70,55 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
 
         var census = await deployment.ReadCensusAsync(observation, cancellationToken);
         var lost = census.FindLost(pods, observation);
+        var stuck = StuckMaster.FindAll(observation, lost.Keys);
+        List<string> stuckPods = [.. stuck.Select(master => master.Pod)];
+        List<string> gone = [.. lost.Keys, .. stuckPods];
         var reports = observation.Pods.Where(pod => pod.Agent?.Health is not null)
             .ToDictionary(pod => pod.Name, pod => pod.Agent!.Health!);
-        return new Situation(
-            observation, census, lost, cluster is null ? null : ClusterRecovery.Plan(cluster.Views, lost.Keys, reports),
-            [.. sets.Select(set => SetRecovery.Plan(set, observation, lost.Keys)).OfType<SetRecovery>()]);
+        var views = cluster is null ? null : StuckMaster.Without(cluster.Views, stuckPods);
+        var situation = new Situation(
+            census, lost, views, views is null ? null : ClusterRecovery.Plan(views, gone, reports),
+            [.. sets.Select(set => SetRecovery.Plan(set, observation, gone, stuckPods)).OfType<SetRecovery>()]);
+
+        // A master without a successor may have the only copy of its keys, in its memory.
+        var promoted = situation.Successors.ToHashSet();
+        var replaced = reports.Where(report => promoted.Contains(report.Key))
+            .Select(report => report.Value.AwaitedMaster?.Pod);
+        return situation with
+        {
+            Stuck = [.. stuck.IntersectBy(replaced, master => master.Pod)],
+            Gaps = [.. from report in reports
+                       where promoted.Contains(report.Key) && report.Value.AwaitedMaster is not null
+                       select $"{report.Key} wasn't elected, because {report.Value.AwaitedMaster!.Reason}."],
+        };
+    }
+
+    /// <returns>False if a master works again.</returns>
+    private async Task<bool> StopAsync(IEnumerable<StuckMaster> masters, CancellationToken cancellationToken)
+    {
+        foreach (var master in masters.Where(master => master.HasAgent))
+        {
+            var reply = await deployment.CallAsync(master.Pod, new AgentCall.GiveUpMaster(), cancellationToken);
+            if (reply.Outcome == AgentOutcome.Done)
+                continue;
+            console.WriteLine($"No replica was promoted, because {master.Pod} wasn't stopped: {reply.Message}.");
+            return false;
+        }
+
+        return true;
     }
 
     private void Show(Situation situation)
     {
         foreach (var pods in situation.Lost.GroupBy(pod => Amounts.List(pod.Value), pod => pod.Key))
             console.WriteLine($"Lost with the machine of {pods.Key}: {Amounts.List(pods)}");
+        foreach (var master in situation.Stuck)
+            console.WriteLine($"Stop {master.Pod}, which {master.State}.");
+        foreach (var gap in situation.Gaps)
+            console.WriteLine(gap);
         foreach (var promotion in situation.Cluster?.Promotions ?? [])
             console.WriteLine($"Promote for slots {promotion.Master.Slots}: {promotion.Facts}.");
-        if (situation.Cluster is { HasWork: true })
+        if (situation.Cluster is { HasWork: true, RaisesEpochs: true })
             console.WriteLine("Raise the epochs of all masters, so that no member that returns gets slots back.");
         if (situation.Cluster is { Unserved.IsEmpty: false } cluster)
         {
@@ -104,12 +142,11 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
     private async Task<bool> RecoverClusterAsync(
         Situation situation, ClusterRecovery plan, CancellationToken cancellationToken)
     {
-        var views = situation.Observation.Topologies.OfType<ObservedTopology.RedisCluster>().Single().Views;
         await using var connections = await deployment.ConnectToMembersAsync(cancellationToken);
         var promoter = new LostMasterPromoter(
-            connections, [.. views.Live.Select(view => view.Member)], line => console.WriteLine(line));
+            connections, [.. situation.Views!.Live.Select(view => view.Member)], line => console.WriteLine(line));
         await promoter.PromoteAsync(plan, cancellationToken);
-        if (!await promoter.TryRaiseEpochsAsync(cancellationToken))
+        if (plan.RaisesEpochs && !await promoter.TryRaiseEpochsAsync(cancellationToken))
         {
             console.WriteLine($"{PlacementErrors.EpochsNotRaised.At(deployment.Name)}");
             return false;
@@ -122,12 +159,12 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
     private async Task<bool> RecoverSetAsync(SetRecovery set, CancellationToken cancellationToken)
     {
         var call = new AgentCall.IgnoreLost([.. set.Lost.Select(SetRecovery.HostOf)]);
-        foreach (var pod in set.Survivors)
+        var replies = await Concurrently.SelectAsync(
+            set.Survivors, pod => deployment.CallAsync(pod, call, cancellationToken));
+        if (set.Survivors.Zip(replies).FirstOrDefault(pair => pair.Second.Outcome != AgentOutcome.Done)
+            is (var refuser, { } refusal))
         {
-            var reply = await deployment.CallAsync(pod, call, cancellationToken);
-            if (reply.Outcome == AgentOutcome.Done)
-                continue;
-            console.WriteLine($"{pod} doesn't go on without the lost pods: {reply.Message}");
+            console.WriteLine($"{refuser} doesn't go on without the lost pods: {refusal.Message}");
             return false;
         }
 
@@ -151,12 +188,26 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
     }
 
     /// <param name="Lost">The machines of each pod that has no ready node.</param>
+    /// <param name="Views">The members' views without stuck masters; null unless it is a Redis Cluster.</param>
     /// <param name="Cluster">Null if the deployment isn't a Redis Cluster.</param>
     /// <param name="Sets">The sets that have lost pods, and accept no writes.</param>
     private sealed record Situation(
-        Observation Observation, NodeCensus Census, Dictionary<string, IReadOnlyList<string>> Lost,
+        NodeCensus Census, Dictionary<string, IReadOnlyList<string>> Lost, ObservedCluster? Views,
         ClusterRecovery? Cluster, IReadOnlyList<SetRecovery> Sets)
     {
+        /// <summary>The masters that are stopped first.</summary>
+        public IReadOnlyList<StuckMaster> Stuck { get; init; } = [];
+
+        /// <summary>A sentence for each successor that its agent has kept from an election.</summary>
+        public IReadOnlyList<string> Gaps { get; init; } = [];
+
+        /// <summary>The pods that are promoted, or among which agents elect.</summary>
+        public IEnumerable<string> Successors =>
+        [
+            .. Cluster?.Promotions.Select(promotion => promotion.Replica.Name) ?? [],
+            .. Sets.Where(set => set.HasCopy).SelectMany(set => set.Survivors),
+        ];
+
         public bool HasWork => Cluster is { HasWork: true } || Sets.Any(set => set.HasCopy);
 
         /// <summary>Whether every shard has a master, or a copy to promote.</summary>
@@ -165,6 +216,7 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         public IReadOnlyList<string> Machines =>
             [.. Lost.Values.SelectMany(machines => machines).Distinct().Order(StringComparer.Ordinal)];
 
-        public IEnumerable<string> Summaries => [Cluster?.Summary ?? "", .. Sets.Select(set => set.Summary)];
+        public IEnumerable<string> Summaries =>
+            [Cluster?.Summary ?? "", .. Sets.Select(set => set.Summary), .. Stuck.Select(master => master.Pod)];
     }
 }

@@ -87,6 +87,12 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>Whether the member's pod is about to stop.</summary>
     public bool IsLeaving { get; init; }
 
+    /// <summary>Whether the member lacks too many writes to be promoted while its master is absent.</summary>
+    public bool IsBarred { get; init; }
+
+    /// <summary>Whether a person has given this master up, so that it counts as a pod that is off.</summary>
+    public bool IsGivenUp { get; init; }
+
     /// <summary>Whether the member is about to make itself the master.</summary>
     public bool IsCandidate { get; init; }
 

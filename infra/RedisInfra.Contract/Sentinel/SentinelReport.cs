@@ -11,6 +11,9 @@ public sealed record SentinelReport(SentinelAddress Address, Term Term)
     /// <summary>The time since that master last answered a ping: "last-ok-ping-reply" of SENTINEL MASTER.</summary>
     public long SilenceMs { get; init; }
 
+    /// <summary>Whether that master has answered yet. Until then, the silence is the Sentinel's own age.</summary>
+    public bool HasHeardMaster { get; init; }
+
     /// <summary>Whether the Sentinel has missed that master for several pings, now or in the last seconds.</summary>
     public bool WasInterrupted { get; init; }
 

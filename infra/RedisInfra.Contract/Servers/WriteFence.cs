@@ -26,6 +26,9 @@ public sealed record WriteFence(int Replicas, int Lag)
     public const string ReplicasSetting = "min-replicas-to-write";
     public const string LagSetting = "min-replicas-max-lag";
 
+    /// <summary>Replicas and Sentinels report once a second, so a shorter silence is no reason for a fence.</summary>
+    public static readonly TimeSpan MinSilence = TimeSpan.FromSeconds(3);
+
     /// <summary>The defaults of redis.conf.</summary>
     public static WriteFence None { get; } = new(0, 10);
 

@@ -220,9 +220,8 @@ public static class HealthErrors
     public static readonly DiagnosticDescriptor ReplicaLags = new(
         "RI4949",
         Text: "A replica lacks writes that its master took over 10 s ago, so it isn't ready.",
-        Cause: "A failover would lose these writes, and a node drain waits for the replica.",
-        Remedy: "Check the replica's CPU limit, its volume and the network between the two, or write more slowly. "
-            + "Don't delete the master's pod meanwhile.");
+        Cause: "It isn't elected if its master fails, except in a cache, and a node drain waits for it.",
+        Remedy: "Check the replica's CPU limit, its volume and the network between the two, or write more slowly.");
 
     public static readonly DiagnosticDescriptor ProxyKilled = new(
         "RI4950",

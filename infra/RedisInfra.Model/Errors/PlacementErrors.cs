@@ -41,6 +41,13 @@ public static class PlacementErrors
         Remedy: "Bring the replicas back. Or decrease `minReplicasToWrite` and run `redisinfra up`, which restarts "
             + "nothing: new writes then have fewer copies.");
 
+    public static readonly DiagnosticDescriptor MasterAwaited = new(
+        "RI5113",
+        Text: "A shard waits for its absent master, because no replica may be elected.",
+        Cause: "A failover would lose keys that the master still has.",
+        Remedy: "Bring the master back, which loses nothing. Only to give up what the replica lacks, run "
+            + "`redisinfra failover NAME --lost`.");
+
     public static readonly DiagnosticDescriptor NodeIsReady = new(
         "RI5150",
         Text: "The node that was named as lost is ready, so its machine isn't off.",

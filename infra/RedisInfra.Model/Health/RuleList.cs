@@ -18,6 +18,7 @@ internal static class RuleList
         // A server that its peers can't reach comes before the pods, because its replicas are unready for that.
         (ReachabilityRules.Find, Situation.Running),
         (PodRules.Find, Situation.Running),
+        (AwaitedMasterRules.Find, Situation.Running),
         (CertificateRules.Find, Situation.Running),
         (ExclusivityRules.Find, Situation.Running | Situation.Stopped),
         (OrphanRules.Find, Situation.Running),

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Contract.Rollout;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Model.Sentinel;
 
@@ -42,6 +43,13 @@ public sealed record ObservedServer(string Endpoint)
 
     /// <summary>The server's replica-priority; with 0 it is never promoted.</summary>
     public int Priority { get; init; } = 100;
+
+    /// <summary>
+    /// Whether a person or a cancelled drain has left the priority 0. A replica without a link may be empty, and the
+    /// agent of a barred replica raises the priority itself.
+    /// </summary>
+    internal bool LacksItsPriority =>
+        (IsMaster || IsLinkUp) && Settings.GetValueOrDefault("replica-priority") == "0" && !ElectionMark.IsIn(Settings);
 
     /// <summary>Whether the server replicates that master, whichever address either uses for the other.</summary>
     public bool IsReplicaOf(ObservedServer master) => !IsMaster

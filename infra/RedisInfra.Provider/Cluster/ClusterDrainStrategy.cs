@@ -118,7 +118,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             Environment, before, Timeouts.Update, cancellationToken);
         try
         {
-            var options = MoveLine.Options(Log, change);
+            var options = MoveLine.Options(Log, change, session.Client?.Agents(Environment));
             await StoppedMove.FinishAsync(
                 session.Connections, before.Spec.Desired, dead: [], options, cancellationToken);
         }
@@ -160,7 +160,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             ExpectedFingerprint = await Environment.PlanFile.FindShownAsync(urn, PlanKey(before), cancellationToken),
             Report = message => Log.Progress(urn, message),
             StepDone = step => Log.Progress(urn, DrainFormatter.Step(step)),
-            Moves = MoveLine.Options(Log, change),
+            Moves = MoveLine.Options(Log, change, session.Client?.Agents(Environment)),
             CallAgent = session.Client?.Agents(Environment),
         };
         var target = await ShownMoves.OfDrain(Environment, urn, change.Inputs).FindTargetAsync(cancellationToken);

@@ -216,8 +216,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
         var request = await RequestAsShownAsync(change, session, desired, cancellationToken);
-        await StoppedMove.FinishAsync(
-            session.Connections, desired, dead, MoveLine.Options(log, change), cancellationToken);
+        var options = MoveLine.Options(log, change, session.Client?.Agents(environment));
+        await StoppedMove.FinishAsync(session.Connections, desired, dead, options, cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
         await SeedPods.SetAsync(session.Client, inputs.Spec.Pods, isSeed: true, cancellationToken);
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.
@@ -225,7 +225,6 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         RebalanceOutcome? moved = null;
         if (!keepsSlots)
         {
-            var options = MoveLine.Options(log, change);
             var rebalancer = new Rebalancer(session.Connections, request, options);
             moved = await rebalancer.RunAsync(cancellationToken);
         }

@@ -92,8 +92,8 @@ internal sealed class MoveGuard(
         if (dead.Count == 0)
             return;
 
-        await StoppedMove.FinishAsync(
-            session.Connections, Desired.Without(dead), dead, MoveLine.Options(log, change), cancellationToken);
+        var options = MoveLine.Options(log, change, session.Client?.Agents(environment));
+        await StoppedMove.FinishAsync(session.Connections, Desired.Without(dead), dead, options, cancellationToken);
         var names = Amounts.List(dead.Select(member => member.Name));
         await log.InfoAsync(change.Urn, $"The open slots were finished without the failed members {names}.");
     }

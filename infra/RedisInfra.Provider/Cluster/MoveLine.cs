@@ -1,5 +1,6 @@
 using System.Globalization;
 using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -19,8 +20,10 @@ internal static class MoveLine
     }
 
     /// <summary>Options for a move that reports its progress.</summary>
-    public static MoveOptions Options(EngineLog log, Change<ClusterInputs> change) => new()
+    public static MoveOptions Options(EngineLog log, Change<ClusterInputs> change, AgentCaller? callAgent) => new()
     {
+        CallAgent = callAgent,
+        Notify = text => log.InfoAsync(change.Urn, text),
         Timeout = change.TimeoutOr(new MoveOptions().Timeout),
         Report = line => log.Progress(change.Urn, line),
         Progress = ProgressPace.Throttle<MoveProgress>(progress => log.Progress(change.Urn, Format(progress))),

@@ -194,6 +194,15 @@ internal sealed partial class CliProject : IAsyncDisposable
         return await run.EndAsync(Limit);
     }
 
+    /// <summary>Runs a command with only the kubeconfig.</summary>
+    public async Task<CliResult> RunWithoutStackAsync(params string[] words)
+    {
+        await using var run = new CliRun(
+            Tool, [.. words, "--context", Lab.Context, "-n", Namespace],
+            new Dictionary<string, string?> { ["KUBECONFIG"] = Environment["KUBECONFIG"] });
+        return await run.EndAsync(Limit);
+    }
+
     public Task<CliResult> UpAsync() => RunAsync("up", "--yes", "--skip-preview");
 
     /// <summary>

@@ -18,10 +18,23 @@ internal static class NodeNetwork
     /// <summary>CLONE_NEWNET in setns(2).</summary>
     private const int NetworkNamespace = 0x40000000;
 
-    public static async ValueTask<Stream> ConnectAsync(
-        string? node, string address, int port, CancellationToken cancellationToken)
+    public static ValueTask<Stream> ConnectAsync(
+        string? node, string address, int port, CancellationToken cancellationToken) => ConnectAsync(
+        node is null ? CreateSocket() : CreateSocketIn($"/run/netns/k8s-{node}"), address, port, cancellationToken);
+
+    /// <summary>A connection to a Redis server from within its own pod, which no cut of that pod affects.</summary>
+    public static RespConnectionOptions OptionsInPod(string uid, string password)
     {
-        var socket = node is null ? CreateSocket() : CreateSocketOn(node);
+        var network = $"/proc/{PodFaults.FindProcess(uid)}/ns/net";
+        return OptionsFor(node: null, "127.0.0.1", LiveCluster.RedisPort, password) with
+        {
+            Connect = token => ConnectAsync(CreateSocketIn(network), "127.0.0.1", LiveCluster.RedisPort, token),
+        };
+    }
+
+    private static async ValueTask<Stream> ConnectAsync(
+        Socket socket, string address, int port, CancellationToken cancellationToken)
+    {
         try
         {
             await socket.ConnectAsync(IPAddress.Parse(address), port, cancellationToken);
@@ -52,12 +65,12 @@ internal static class NodeNetwork
         or OperationCanceledException;
 
     /// <summary>A socket stays in the namespace in which it was created, so the thread can leave at once.</summary>
-    private static Socket CreateSocketOn(string node)
+    private static Socket CreateSocketIn(string network)
     {
         using var own = File.OpenHandle("/proc/thread-self/ns/net");
-        using var other = File.OpenHandle($"/run/netns/k8s-{node}");
+        using var other = File.OpenHandle(network);
         if (SetNamespace(other, NetworkNamespace) != 0)
-            throw new IOException($"{node} has no network: {Marshal.GetLastPInvokeErrorMessage()}");
+            throw new IOException($"{network} can't be entered: {Marshal.GetLastPInvokeErrorMessage()}");
 
         try
         {
@@ -66,7 +79,7 @@ internal static class NodeNetwork
         finally
         {
             if (SetNamespace(own, NetworkNamespace) != 0)
-                Environment.FailFast($"A thread of the tests can't leave the network of {node}.");
+                Environment.FailFast($"A thread of the tests can't leave the network {network}.");
         }
     }
 

@@ -21,8 +21,9 @@ internal sealed class PodFaults : IAsyncDisposable
     public static async Task<PodFaults> CutLinkAsync(string uid)
     {
         var (node, link) = await FindLinkAsync(uid);
-        await SetLinkAsync(node, link, "down");
-        return new PodFaults(() => SetLinkAsync(node, link, "up"));
+        await RunAsync("nsenter", node, "ip", "link", "set", link, "down");
+        const string Undo = "ip link set $0 up 2> /dev/null || ! ip link show $0 2> /dev/null";
+        return new PodFaults(() => RunAsync("nsenter", node, "sh", "-c", Undo, link));
     }
 
     /// <summary>All that is sent to the pod waits in one queue, as on a congested link.</summary>
@@ -138,7 +139,9 @@ internal sealed class PodFaults : IAsyncDisposable
     private static async Task<PodFaults> StopAsync(string process)
     {
         await RunAsync("kill", "-STOP", process);
-        return new PodFaults(() => RunAsync("kill", "-CONT", process));
+
+        // An agent kills a master that hangs and has been replaced.
+        return new PodFaults(() => RunAsync("sh", "-c", "kill -CONT $0 2> /dev/null || ! test -d /proc/$0", process));
     }
 
     private static string LabProcess(string name) =>
@@ -147,28 +150,29 @@ internal sealed class PodFaults : IAsyncDisposable
     private static async Task StartLabAsync() =>
         Assert.Equal(ExitCodes.Done, await LabScripts.UpAsync(_ => { }, CancellationToken.None));
 
-    private static Task SetLinkAsync(string node, string link, string state) =>
-        RunAsync("nsenter", node, "ip", "link", "set", link, state);
-
     /// <summary>The control group of a pod's process is below the group of its node.</summary>
     private static string NodeOf(string process) =>
         Read($"/proc/{process}", "cgroup").Split("/redisinfra-lab/")[1].Split('/')[0];
 
     /// <summary>By its control group, which is named after the pod's uid. The one that answers probes is no server.
     /// </summary>
-    public static int FindProcess(string uid, string program = "redis-server")
+    public static int FindProcess(string uid, string program = "redis-server") =>
+        TryFindProcess(uid, program) ?? throw new InvalidOperationException($"no {program} of the pod {uid} runs");
+
+    public static int? TryFindProcess(string uid, string program = "redis-server")
     {
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {
             if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)
-                && Read(folder, "comm").Trim() == program && !Read(folder, "cmdline").Contains(":6378")
+                && Read(folder, "comm").Trim().Replace("valkey", "redis") == program
+                && !Read(folder, "cmdline").Contains(":6378")
                 && Read(folder, "cgroup").Contains($"/pod{uid}/"))
             {
                 return id;
             }
         }
 
-        throw new InvalidOperationException($"no {program} of the pod {uid} runs");
+        return null;
     }
 
     private static string Read(string folder, string file)

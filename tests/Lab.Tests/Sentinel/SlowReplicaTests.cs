@@ -1,6 +1,3 @@
-using RedisInfra.Redis.Info;
-using RedisInfra.Redis.Resp;
-
 namespace Lab.Tests.Sentinel;
 
 /// <summary>A master stops while its only replica is on a slow link. No volume has the keys.</summary>
@@ -8,9 +5,6 @@ public sealed class SlowReplicaTests
 {
     private const string Name = "slow";
     private const int KilobytesPerSecond = 100;
-
-    /// <summary>In a cluster, these keys are all in the first shard.</summary>
-    private const string Key = "{b}";
 
     private static readonly string s_kilobyte = new('x', 1000);
 
@@ -51,10 +45,11 @@ public sealed class SlowReplicaTests
     private static async Task DrainAsync(CliProject project)
     {
         const int Keys = 60 * KilobytesPerSecond;
-        var (master, replica) = await FindShardAsync(project);
+        var shard = await LiveShard.FindAsync(project, Name);
+        var (master, replica, _) = shard;
         await using (await PodFaults.SlowLinkAsync(replica.Uid, KilobytesPerSecond))
         {
-            await SendAsync(project, master, "SET", Keys, s_kilobyte);
+            await shard.SendAsync("SET", Keys, s_kilobyte);
             await Poll.UntilAsync(
                 async () => (await project.PodsAsync()).Any(pod => pod.Uid == replica.Uid && !pod.Ready),
                 TimeSpan.FromSeconds(40), () => $"{replica.Name} is unready");
@@ -73,10 +68,11 @@ public sealed class SlowReplicaTests
     {
         const int Keys = 12 * KilobytesPerSecond;
         var value = s_kilobyte.ToUpperInvariant();
-        var (master, replica) = await FindShardAsync(project);
+        var shard = await LiveShard.FindAsync(project, Name);
+        var (master, replica, _) = shard;
         await using (await PodFaults.SlowLinkAsync(replica.Uid, KilobytesPerSecond))
         {
-            await SendAsync(project, master, "SET", Keys, value);
+            await shard.SendAsync("SET", Keys, value);
             await project.DeletePodsAsync(master.Name);
             await WaitUntilReplacedAsync(project, master);
         }
@@ -91,31 +87,6 @@ public sealed class SlowReplicaTests
     private static async Task HasAllAsync(CliProject project, int keys, string value)
     {
         await project.WaitUntilHealthyAsync();
-        var (master, _) = await FindShardAsync(project);
-        var replies = await SendAsync(project, master, "GET", keys);
-        Assert.Equal(keys, replies.Count(reply => reply.Kind == RespKind.Bulk && reply.Text == value));
+        Assert.Equal(keys, await (await LiveShard.FindAsync(project, Name)).CountAsync(keys, value));
     }
-
-    /// <summary>The two members that have the keys.</summary>
-    private static async Task<(LivePod Master, LivePod Replica)> FindShardAsync(CliProject project)
-    {
-        var members = (await project.PodsAsync(CliProject.MemberLabels(Name))).OrderBy(pod => pod.Name).ToList();
-        await using var first = await ConnectAsync(project, members[0]);
-        var isFirstMaster = InfoText.Parse(await first.SaysAsync("INFO", "replication")).Text("role") == "master";
-        return isFirstMaster ? (members[0], members[1]) : (members[1], members[0]);
-    }
-
-    /// <summary>Sends a command for each key.</summary>
-    private static async Task<RespValue[]> SendAsync(
-        CliProject project, LivePod pod, string command, int keys, params string[] arguments)
-    {
-        await using var client = await ConnectAsync(project, pod);
-        var replies = await client.SendAsync(
-            [.. Enumerable.Range(0, keys).Select(key => RespCommand.Create([command, $"{Key}{key}", .. arguments]))]);
-        Assert.DoesNotContain(replies, reply => reply.IsError);
-        return replies;
-    }
-
-    private static async Task<ProxyClient> ConnectAsync(CliProject project, LivePod pod) =>
-        new(pod.Address, LiveCluster.RedisPort, await project.SecretAsync($"{Name}-auth", "password"));
 }

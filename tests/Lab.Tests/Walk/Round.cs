@@ -14,6 +14,7 @@ internal sealed record Outcome(string Action, IReadOnlyList<string> Mishaps, boo
 internal sealed class Round(CliProject project, WalkLog log, string topology, string favorite, Random random)
 {
     private const string Eviction = "eviction", SlowLink = "slow link", Interruption = "interruption";
+    private const string Fault = "fault of a server";
     private const string Target = "--target", Replace = "--replace";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const int MaxMishaps = 8;
@@ -30,6 +31,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         ["up --disable-integrity-checking", "cancel", "up --refresh", "refresh"];
 
     private readonly Steps _steps = new(topology, project.Namespace, random);
+    private readonly Faults _faults = new(project, log, random);
 
     /// <summary>The stack files that were applied. The last one is the last good file.</summary>
     private readonly List<StackText> _history = [];
@@ -62,7 +64,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
             await log.RunAsync(accident);
 
         // That is about one step in three.
-        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.75 : 0.15);
+        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.75 : 0.25);
         var outcome = hasMishaps
             ? await RunWithMishapsAsync(step)
             : new Outcome(step.Action, [], IsApplied: (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0);
@@ -75,7 +77,8 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         log.Use(_history[^1]);
         if (!wasPlainUp)
             (await RunWithRemediesAsync(Step.Up)).Succeeded();
-        await VerifyAsync(isHealing: outcome.Mishaps.Any(mishap => mishap is Eviction or SlowLink or Interruption));
+        await VerifyAsync(
+            isHealing: outcome.Mishaps.Any(mishap => mishap is Eviction or SlowLink or Interruption or Fault));
         return outcome;
     }
 
@@ -90,7 +93,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
             var mishap = DrawMishap(step, hasPods: pods.Count > 0);
             mishaps.Add(mishap);
             Announce($"  with {mishap}");
-            var result = await RunAsync($"redisinfra {step.Command}", mishap, [.. pods.OrderBy(pod => pod.Name)]);
+            var result = await RunAsync(step, mishap, [.. pods.OrderBy(pod => pod.Name)]);
             isApplied = result.Exit == 0 && mishap != Target;
         }
         while (!isApplied && mishaps.Count < MaxMishaps && random.Next(8) > 0);
@@ -135,7 +138,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         var good = _history[^1];
         if (!Steps.IsStopped(good))
         {
-            await _keys.VerifyAsync();
+            await _keys.VerifyAsync(_faults.Excuses);
             await _keys.FillAsync(_steps.DatabasesOf(good));
         }
 
@@ -172,7 +175,19 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         var keepsKeys = _steps.SurvivesEviction(_history[^1]) && _steps.SurvivesEviction(step.File);
         if (hasPods && keepsKeys && !step.Kinds.HasFlag(ChangeKind.MovesData))
             mishaps.AddRange([Eviction, Eviction]);
+
+        // docs/data-loss.md names a shard that fails during a ring change, and a flush that an agent misses.
+        var isSafe = step.Accident is null && !(topology == "twemproxy" && step.Kinds.HasFlag(ChangeKind.MovesData));
+        if (hasPods && isSafe && _steps.SurvivesFaults(_history[^1]) && _steps.SurvivesFaults(step.File))
+            mishaps.AddRange(Enumerable.Repeat(Fault, mishaps.Count));
         return _steps.Pick(mishaps);
+    }
+
+    private Task<CliResult> RunAsync(Step step, string mishap, IReadOnlyList<LivePod> pods)
+    {
+        var line = $"redisinfra {step.Command}";
+        var movesSlots = topology == "cluster" && step.Kinds.HasFlag(ChangeKind.MovesData);
+        return mishap == Fault ? _faults.AccompanyAsync(line, movesSlots) : RunAsync(line, mishap, pods);
     }
 
     private Task<CliResult> RunAsync(string line, string mishap, IReadOnlyList<LivePod> pods) => mishap switch

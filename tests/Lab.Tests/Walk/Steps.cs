@@ -134,6 +134,16 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         string? Find(string path) => file.Find(Servers + path);
     }
 
+    /// <summary>Whether the servers run, and have replicas and an AOF on a volume.</summary>
+    public bool SurvivesFaults(StackText file)
+    {
+        var replicas = file.Find($"{Servers}replicasPerShard") ?? (topology == "twemproxy" ? "0" : "1");
+        var hasVolumes = file.Find($"{Servers}storage.ephemeral") is null;
+        var hasAof = file.Find($"{Servers}persistence.appendOnly") != "off";
+        var hasReplicas = topology is not ("standalone" or "zookeeper") && replicas != "0";
+        return hasReplicas && hasVolumes && hasAof && !IsStopped(file);
+    }
+
     public T Pick<T>(IReadOnlyList<T> items) => items[random.Next(items.Count)];
 
     public StackText With(StackText file, Setting setting, string value) => file.With(
@@ -197,6 +207,7 @@ internal sealed class Steps(string topology, string @namespace, Random random)
         [
             Step.Up, "refresh --yes", "events", "top --load-time 1s", $"restart {Name} --yes",
             $"restart {Name} {pod} --yes", $"switchover {Name} {pod} --yes", "report",
+            $"failover {Name} --lost --yes",
         ]);
         var verb = command.Split(' ')[0];
         var usesRecord = verb is not ("up" or "refresh") && random.Next(2) == 0;

@@ -60,10 +60,12 @@ internal sealed class WalkKeys : IAsyncDisposable
     }
 
     /// <summary>Asserts that writes go on, and that no acknowledged key is missing or wrong.</summary>
-    public async Task VerifyAsync()
+    /// <param name="isExcused">Whether a fault may have cost this write.</param>
+    public async Task VerifyAsync(Func<AcknowledgedWrite, bool> isExcused)
     {
         await _writers.GoOnAsync(Poll.Healing);
-        var lost = (await _writers.FindLostAsync()).Select(write => $"{write}").ToList();
+        var missing = await _writers.FindLostAsync();
+        var lost = missing.Where(write => !isExcused(write)).Select(write => $"{write}").ToList();
         foreach (var database in _keys.GroupBy(key => key.Database))
         {
             await using var client = CreateClient(node: null, database.Key);

@@ -1,6 +1,7 @@
 using Redis.Tests.Harness;
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Components;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace Redis.Tests.Cluster;
@@ -28,9 +29,9 @@ public sealed class StaleElectionTests : IAsyncLifetime
         await SetAsync("masteruser", "nobody");
         await _pods.CliAsync(Replica, "CLIENT", "KILL", "TYPE", "master");
         Assert.Equal("OK", await _pods.CliAsync(Replica, "DEBUG", "DROP-CLUSTER-PACKET-FILTER", Pong));
-        await _pods.UntilAsync(DelaysElectionAsync);
 
         Assert.Equal("OK", await _pods.CliAsync(Master, "SET", "{b}:late", "1"));
+        await _pods.UntilAsync(DelaysElectionAsync);
         await Master.KillAsync(_pods.Deadline);
         await _pods.UntilAsync(async () => (await ReadNodesAsync()).ShardPeers.Single().IsFailing);
     }
@@ -52,13 +53,18 @@ public sealed class StaleElectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Master_StaysAwayAndTheAgentRestarts_IsReplaced()
+    public async Task Master_StaysAwayAndTheAgentRestarts_IsAwaitedUntilAPersonPromotesTheReplica()
     {
         await Replica.StartAgentAsync(_pods.Deadline);
-
         await HealAsync();
 
-        await _pods.UntilAsync(() => _pods.IsMasterAsync(Replica));
+        await _pods.UntilAsync(async () =>
+            (await Replica.CallAsync(new AgentCall.CheckHealth(), _pods.Deadline)).Health!.AwaitedMaster is { } awaited
+            && awaited.Reason.Contains("lacks writes that its master took over 10 s ago"));
+        Assert.True(await DelaysElectionAsync());
+
+        await _pods.CliAsync(Replica, "CLUSTER", "FAILOVER", "TAKEOVER");
+        await _pods.UntilAsync(async () => !await DelaysElectionAsync());
         Assert.DoesNotContain("redisinfra", await _pods.CliAsync(Replica, "CONFIG", "GET", "proc-title-template"));
     }
 

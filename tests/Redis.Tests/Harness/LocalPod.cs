@@ -70,8 +70,10 @@ internal sealed class LocalPod(string? version = null) : IServer, IAsyncDisposab
     public string Mount(string users = "", string settings = "", params (string Name, string Text)[] others)
     {
         var (access, folder) = (PathOf(PodLayout.AccessFolder), $"..{++_versions}");
+        var isValkeyCluster = Kind == ServerKind.Cluster && Build.Name == TestServers.Valkey91;
+        var replica = isValkeyCluster ? SystemUser.ValkeyClusterReplica : SystemUser.Replica;
         SystemUser[] own = Kind == ServerKind.Server ? [SystemUser.Admin]
-            : [SystemUser.Admin, SystemUser.Replica, SystemUser.Sentinel, SystemUser.Proxy, SystemUser.Exporter];
+            : [SystemUser.Admin, replica, SystemUser.Sentinel, SystemUser.Proxy, SystemUser.Exporter];
         if (Kind is ServerKind.Member or ServerKind.Cluster)
             settings = $"{ReplicaLink.PingSetting} {ReplicaLink.DefaultPingSeconds}\n{settings}";
         if (Kind != ServerKind.Sentinel)

@@ -5,18 +5,16 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent.Tests.Cluster;
 
-/// <summary>All other shards, as one server without an agent. It votes, and knows who has the slots.</summary>
+/// <summary>The master of another shard, without an agent. It votes, and knows who has the slots.</summary>
 internal sealed class OtherShards : SimulatedPod
 {
     private readonly ShardWorld _world;
 
-    public OtherShards(ShardWorld world) : base(world, "others", ServerKind.Cluster)
+    public OtherShards(ShardWorld world, string host) : base(world, host, ServerKind.Cluster)
     {
         _world = world;
         PassGate();
     }
-
-    public Claim Known { get; set; } = new(0, 1);
 
     protected override void OnStart()
     {
@@ -35,8 +33,8 @@ internal sealed class OtherShards : SimulatedPod
     protected override RespValue? ExecuteOwn(string[] words) => words switch
     {
         ["PING"] => Replies.Ok,
-        ["CLUSTER", "NODES"] => RespValue.Bulk(_world.NodesOf(this, Known)),
-        ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_current_epoch:{Known.Epoch}"),
+        ["CLUSTER", "NODES"] => RespValue.Bulk(_world.NodesOf(this, _world.Known)),
+        ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_current_epoch:{_world.Known.Epoch}"),
         _ => null,
     };
 }

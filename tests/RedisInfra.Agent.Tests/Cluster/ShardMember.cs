@@ -25,12 +25,12 @@ internal sealed class ShardMember : SimulatedPod
     private long _loadedAt;
     private long _heardAt;
     private long _heardOthersAt;
-    private long _heardByOthersAt;
     private long? _flaggedMasterAt;
     private long? _linkedAt;
     private long _pausedUntil;
     private bool _hasHadLink;
     private bool _hasHeardOthers;
+    private bool _hasWaitingWrite;
     private Failover _failover;
     private long _failoverEndsAt;
     private int _switchoverRequests;
@@ -70,10 +70,14 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>The name of the only client in CLIENT LIST.</summary>
     public string ClientName { get; set; } = "";
 
+    public override bool HasAofOpen => HasAof;
+
     public override string ClientList => $"id=1 name={ClientName} user=redisinfra-provider resp=2\n";
 
     /// <summary>When the other masters have flagged this member as failed; null if they don't flag it.</summary>
     public long? FailedAt { get; private set; }
+
+    public long HeardByOthersAt { get; private set; }
 
     /// <summary>Until then, the member's replication is behind, but catches up in a switchover.</summary>
     public long SlowUntil { get; set; }
@@ -85,7 +89,8 @@ internal sealed class ShardMember : SimulatedPod
 
     public bool IsCut => Now < CutUntil;
 
-    public bool HasFault => IsCut || IsCongested || Files.IsFull || Now < SlowUntil || Now < _world.NoVotesUntil;
+    public bool HasFault =>
+        IsCut || IsCongested || IsFrozen || Files.IsFull || Now < SlowUntil || Now < _world.NoVotesUntil;
 
     public bool IsRunning => IsStarted && Now >= _loadedAt;
 
@@ -111,9 +116,11 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>A client's write.</summary>
     public bool Accept(int write)
     {
-        var isInMinority = Now - _heardAt > _world.NodeTimeout;
+        // A server that wakes from a hang reads its clients before it notices anything else.
+        var isInMinority = Now - _heardAt > _world.NodeTimeout && !_hasWaitingWrite;
+        _hasWaitingWrite = IsFrozen;
         var isHeldBack = Now < _loadedAt + WritableAfter || Now < _pausedUntil || HasFence;
-        if (!IsMaster || Files.IsFull || isInMinority || isHeldBack)
+        if (!IsMaster || IsFrozen || Files.IsFull || isInMinority || isHeldBack)
             return false;
         Data = Data.Add(write);
         _offset++;
@@ -126,7 +133,7 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>How long a ping to the node has been unanswered. It is sent after half of the node timeout.</summary>
     public long PingAge(SimulatedPod node)
     {
-        if (!IsStarted || node == this || (node != Upstream && node != _world.Others))
+        if (!IsStarted || node == this || (node != Upstream && node is not OtherShards))
             return 0;
         var heardAt = node == Upstream ? _heardAt : _heardOthersAt;
         return Math.Max(0, Now - heardAt - (_world.NodeTimeout / 2));
@@ -135,11 +142,13 @@ internal sealed class ShardMember : SimulatedPod
     public void Tick()
     {
         UpdateFailFlag();
-        if (!IsRunning)
+        if (!IsRunning || IsFrozen)
             return;
+        if (_hasWaitingWrite)
+            _world.Write(this);
 
         // A new member joins when somebody runs up.
-        Claim ??= Hears(_world.Others) ? _world.Others.Known : null;
+        Claim ??= Hears(_world.Others) ? _world.Known : null;
         if (Claim is null)
             return;
         Gossip();
@@ -194,6 +203,7 @@ internal sealed class ShardMember : SimulatedPod
             SaveNodes(Claim);
         IsLinked = false;
         _pausedUntil = 0;
+        _hasWaitingWrite = false;
         foreach (var member in _world.Members.Where(member => member == this || member.Upstream == this))
             member._linkedAt = null;
     }
@@ -246,6 +256,7 @@ internal sealed class ShardMember : SimulatedPod
         master_last_io_seconds_ago:{SilentSeconds}
         master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}
         slave_repl_offset:{_offset}
+        master_repl_offset:{_offset}
 
         """;
 
@@ -278,10 +289,10 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>As in cluster.c, a master that returns stays flagged until twice the node timeout is over.</summary>
     private void UpdateFailFlag()
     {
-        var isHeard = IsStarted && !IsCut;
+        var isHeard = IsStarted && !IsCut && !IsFrozen;
         if (isHeard)
-            _heardByOthersAt = Now;
-        if (Now - _heardByOthersAt > _world.NodeTimeout && Now >= _world.NoVotesUntil)
+            HeardByOthersAt = Now;
+        if (Now - HeardByOthersAt > _world.NodeTimeout && Now >= _world.NoVotesUntil)
             FailedAt ??= Now;
         if (isHeard && (Upstream != this || Now - FailedAt > 2 * _world.NodeTimeout))
             FailedAt = null;
@@ -289,14 +300,14 @@ internal sealed class ShardMember : SimulatedPod
 
     private void Gossip()
     {
-        var claims = _world.Members.Where(other => other.IsRunning && Hears(other)).Select(other => other.Claim);
-        foreach (var claim in claims.Append(Hears(_world.Others) ? _world.Others.Known : null))
+        var claims = _world.Members.Where(other => other.IsRunning && Reaches(other)).Select(other => other.Claim);
+        foreach (var claim in claims.Append(Hears(_world.Others) ? _world.Known : null))
         {
             if (claim is not null && claim.Beats(Claim!))
                 Believe(claim);
         }
 
-        if (IsMaster ? Hears(_world.Others) : Upstream.IsStarted && Hears(Upstream))
+        if (IsMaster ? Hears(_world.Others) : Upstream.IsStarted && Reaches(Upstream))
             _heardAt = Now;
         if (Hears(_world.Others))
         {
@@ -332,7 +343,7 @@ internal sealed class ShardMember : SimulatedPod
         var master = Upstream;
         var failover = Now < _failoverEndsAt ? _failover : Failover.None;
         var wasLinked = IsLinked && _history == master._history;
-        IsLinked = master.IsMaster && Hears(master);
+        IsLinked = master.IsMaster && Reaches(master);
         if (IsLinked)
             _linkedAt = Now;
         var isSwitchover = failover == Failover.Coordinated && wasLinked && IsLinked && !IsCongested;
@@ -340,7 +351,7 @@ internal sealed class ShardMember : SimulatedPod
             Copy(master);
 
         var asksForVotes = isSwitchover || failover == Failover.Force || StartsElection();
-        var getsVotes = Hears(_world.Others) && !_world.Others.Known.Beats(Claim!);
+        var getsVotes = Hears(_world.Others) && !_world.Known.Beats(Claim!);
         if (failover != Failover.Takeover && !(asksForVotes && getsVotes))
             return;
 
@@ -378,5 +389,3 @@ internal sealed class ShardMember : SimulatedPod
             Save();
     }
 }
-
-internal sealed record SavedWrites(ImmutableList<int> Data, long Offset, int History);

@@ -7,8 +7,8 @@ using Xunit.Abstractions;
 namespace RedisInfra.Agent.Tests.Cluster;
 
 /// <summary>
-/// Pods stop, servers crash and load slowly, disks are lost, damaged and full, and networks split. In every run, no
-/// member with the data copies a member without it, and the shard recovers.
+/// Pods stop, servers crash, hang and load slowly, disks are lost, damaged and full, and networks split. In every run,
+/// no member with the data copies a member without it, and the shard recovers.
 /// </summary>
 public sealed class ShardSimulationTests(ITestOutputHelper output)
 {
@@ -147,7 +147,7 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
 
     private static void AnyFault(ShardWorld world, ShardMember member, int duration)
     {
-        var kind = world.Between(0, 11);
+        var kind = world.Between(0, 12);
         world.Log($"fault {kind} at {member.Host} for {duration} ms");
         member.LoadingTime = world.OneIn(3) ? world.Between(0, 40_000) : 0;
         switch (kind)
@@ -176,6 +176,9 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
                 break;
             case 9:
                 member.CongestedUntil = world.Now + duration;
+                break;
+            case 10:
+                member.FrozenUntil = member.IsStarted ? world.Now + duration : 0;
                 break;
             default:
                 member.IsEphemeral = false;

@@ -1,5 +1,5 @@
+using System.Collections.Immutable;
 using System.Text;
-using RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Pods;
@@ -15,25 +15,25 @@ internal sealed class ShardWorld : World
 {
     private const int Tick = 250;
 
-    private static readonly string s_thirdMasterId = new('f', NodeId.Length);
+    /// <summary>The time of each acknowledged write.</summary>
+    private readonly List<long> _acknowledged = [];
 
-    private readonly List<int> _acknowledged = [];
-    private readonly SimulatedTime _clock;
+    private readonly OtherShards _third;
     private int _histories;
 
-    public ShardWorld(int seed) : base(seed)
+    public ShardWorld(int seed, Persistence? persistence = null) : base(seed)
     {
-        _clock = new(Agenda, Pump, () => true);
-        Persistence = (Persistence)Between(0, 3);
+        Persistence = persistence ?? (Persistence)Between(0, 3);
         NodeTimeout = OneIn(2) ? 5_000 : 15_000;
         Members = [.. Enumerable.Range(0, Between(2, 4)).Select(index => new ShardMember(this, index))];
-        Others = new(this);
+        Others = new(this, "others");
+        _third = new(this, "third");
         foreach (var member in Members)
         {
-            member.Declare(Persistence, $"cluster-node-timeout {NodeTimeout}");
+            member.Declare(Persistence, $"cluster-node-timeout {NodeTimeout}\nappendfsync everysec");
             member.MountList(PodLayout.Members, [MemberLists.Write(
                 Members.Select(peer => new ListedMember(0, peer.Host)).Append(new(1, Others.Host)))]);
-            member.SaveNodes(Others.Known);
+            member.SaveNodes(Known);
         }
 
         Begin(Run());
@@ -47,6 +47,15 @@ internal sealed class ShardWorld : World
 
     public OtherShards Others { get; }
 
+    /// <summary>Who has the slots of the shard, as the other masters believe.</summary>
+    public Claim Known { get; private set; } = new(0, 1);
+
+    /// <summary>Whether <see cref="Others"/> has given up slot 100, whose keys this shard gets in a move.</summary>
+    public bool HasSlotMoved { get; set; }
+
+    /// <summary>Whether <see cref="Others"/> imports a slot from this shard's master.</summary>
+    public bool HasOpenSlot { get; set; }
+
     /// <summary>Until then, most other masters are gone.</summary>
     public long NoVotesUntil { get; set; }
 
@@ -57,7 +66,7 @@ internal sealed class ShardWorld : World
 
     public ShardMember? Master => Members.Where(member => member.IsMaster).MaxBy(member => member.Claim!.Epoch);
 
-    public IEnumerable<string> OtherMasterIds => [IdOf(Others), s_thirdMasterId];
+    public IEnumerable<string> OtherMasterIds => [IdOf(Others), IdOf(_third)];
 
     private bool IsWhole => Members.Count(member => member.IsMaster) == 1 && !Master!.HasFence
         && Members.All(member => member.IsRunning && !member.IsLeaving && (member.IsMaster || member.IsLinked));
@@ -69,7 +78,7 @@ internal sealed class ShardWorld : World
         var isCut = first is ShardMember { IsCut: true } || second is ShardMember { IsCut: true };
         var areApart = first is ShardMember one && second is ShardMember other
             && Now < Math.Max(one.ApartUntil, other.ApartUntil);
-        return first == second || (!isCut && !areApart && (second != Others || Now >= NoVotesUntil));
+        return first == second || (!isCut && !areApart && (second is not OtherShards || Now >= NoVotesUntil));
     }
 
     /// <summary>CLUSTER NODES of a server that believes in this claim.</summary>
@@ -86,24 +95,23 @@ internal sealed class ShardWorld : World
         }
 
         // The other shards are a majority.
-        AppendLine(Others, null, 0, " 100-199");
-        text.Append($"{s_thirdMasterId} 10.255.0.1:6379@16379 master - ");
-        text.Append($"{PingSentTo(Others)} {long.MaxValue} 0 connected 200-16383\n");
+        var openSlot = HasOpenSlot && self == Others ? $" [0-<-{IdOf(owner)}]" : "";
+        AppendLine(Others, null, 0, (HasSlotMoved ? " 101-199" : " 100-199") + openSlot);
+        AppendLine(_third, null, 0, " 200-16383");
         return text.ToString();
 
         void AppendLine(SimulatedPod node, SimulatedPod? master, long epoch, string slots)
         {
             var flags = (node == self ? "myself," : "") + (master is null ? "master" : "slave");
-            if (self is ShardMember viewer && viewer.Flags(node))
+            if (self is ShardMember viewer ? viewer.Flags(node) : node is ShardMember { FailedAt: not null })
                 flags += ",fail";
+            if (node.SettingOf("cluster-replica-no-failover") == "yes")
+                flags += ",nofailover";
+            var pingAge = (self as ShardMember)?.PingAge(node) ?? 0;
+            var ping = pingAge == 0 ? 0 : self.UnixTimeAt(Now - pingAge);
+            var pong = self.UnixTimeAt((node as ShardMember)?.HeardByOthersAt ?? Now);
             text.Append($"{IdOf(node)} {node.Ip}:6379@16379,{node.Host} {flags} {IdOf(master)} ");
-            text.Append($"{PingSentTo(node)} {long.MaxValue} {epoch} connected{slots}\n");
-        }
-
-        long PingSentTo(SimulatedPod node)
-        {
-            var age = (self as ShardMember)?.PingAge(node) ?? 0;
-            return age == 0 ? 0 : _clock.GetUtcNow().ToUnixTimeMilliseconds() - age;
+            text.Append($"{ping} {pong} {epoch} connected{slots}\n");
         }
     }
 
@@ -137,15 +145,28 @@ internal sealed class ShardWorld : World
         return isAllowed;
     }
 
+    /// <summary>A client's write.</summary>
+    /// <returns>Whether it was acknowledged.</returns>
+    public bool Write(ShardMember member)
+    {
+        var isAcknowledged = member.Accept(_acknowledged.Count);
+        if (isAcknowledged)
+            _acknowledged.Add(Now);
+        return isAcknowledged;
+    }
+
+    /// <summary>The times of the acknowledged writes that the master doesn't have.</summary>
+    public List<long> FindLostWrites() =>
+        [.. Enumerable.Range(0, _acknowledged.Count).Except(Master!.Data).Select(write => _acknowledged[write])];
+
     public void RequireAllWrites()
     {
-        var lost = _acknowledged.Except(Master!.Data).Count();
-        if (lost > 0)
+        if (FindLostWrites().Count is > 0 and var lost)
             throw Fail($"{lost} acknowledged writes are lost");
     }
 
     /// <summary>A member keeps its node id even if it loses its disk.</summary>
-    private static string IdOf(SimulatedPod? node) =>
+    public static string IdOf(SimulatedPod? node) =>
         node is null ? "-" : Convert.ToHexStringLower(node.Address.GetAddressBytes()).PadLeft(NodeId.Length, '0');
 
     private IEnumerable<int> Run()
@@ -161,16 +182,18 @@ internal sealed class ShardWorld : World
             // The writes are last, so that the next fault may find replicas that lack them.
             foreach (var member in Members)
             {
-                if (member.IsMaster && member.Hears(Others) && member.Claim!.Beats(Others.Known))
-                    Others.Known = member.Claim;
-                if (Now >= QuietUntil && OneIn(3) && member.Accept(_acknowledged.Count))
-                    _acknowledged.Add(_acknowledged.Count);
+                if (member.IsMaster && member.Hears(Others) && member.Claim!.Beats(Known))
+                    Known = member.Claim;
+                if (Now >= QuietUntil && OneIn(3))
+                    Write(member);
             }
 
             yield return Tick;
         }
     }
 }
+
+internal sealed record SavedWrites(ImmutableList<int> Data, long Offset, int History);
 
 /// <summary>Which member has the slots of the shard. Redis also decides between equal epochs.</summary>
 internal sealed record Claim(int Owner, long Epoch)

@@ -88,7 +88,7 @@ public sealed class StaleCopySimulationTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Master_StaysAwayAfterACut_IsReplaced(bool agentsDie) => Seeds.AllPass(0, Count, seed =>
+    public void Master_EndsAsACutBegins_IsReplacedAfterIt(bool agentsDie) => Seeds.AllPass(0, Count, seed =>
     {
         var world = new ShardWorld(seed);
         var master = CutReplicasOff(world, 20_000);

@@ -22,6 +22,8 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
 
     public async Task<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken)
     {
+        if (IPAddress.TryParse(host, out var address))
+            return address;
         if (!world.Datacenter.Reaches(pod, Traffic.Dns))
         {
             await Task.Delay(TimeSpan.FromMilliseconds(LookupTimeoutMs), time, cancellationToken);

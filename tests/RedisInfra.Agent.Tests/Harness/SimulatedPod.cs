@@ -1,5 +1,6 @@
 using System.Net;
 using RedisInfra.Admin.Tests.Cluster.Simulation.Commands;
+using RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Pods;
@@ -17,9 +18,6 @@ namespace RedisInfra.Agent.Tests.Harness;
 internal abstract class SimulatedPod
 {
     private const string AccessVersion = "..1";
-
-    /// <summary>The Unix time at which a world begins, in milliseconds.</summary>
-    private const long ClockStart = 1_800_000_000_000;
 
     private readonly World _world;
     private long _agentStartsAt;
@@ -108,9 +106,15 @@ internal abstract class SimulatedPod
 
     /// <summary>The section "server" of INFO.</summary>
     protected virtual string ServerInfo =>
-        $"process_id:{Process?.Id}\nserver_time_usec:{(ClockStart + Now + ClockError) * 1000}\n";
+        $"process_id:{Process?.Id}\nserver_time_usec:{UnixTimeAt(Now) * 1000}\n"
+        + $"uptime_in_seconds:{(Now - (Process?.Start ?? 0)) / 1000}\n";
 
     private bool ReachesApiServer => _world.Datacenter.Reaches(this, Traffic.ApiServer);
+
+    /// <summary>A time of the world on the server's clock, in milliseconds.</summary>
+    public long UnixTimeAt(long time) => SimulatedTime.Start.ToUnixTimeMilliseconds() + time + ClockError;
+
+    public string? SettingOf(string name) => Settings.GetValueOrDefault(name);
 
     public bool Hears(SimulatedPod other) => _world.Connects(this, other);
 
@@ -144,6 +148,9 @@ internal abstract class SimulatedPod
         save {(persistence == Persistence.Snapshots ? "60 1" : "\"\"")}
         {moreConfig}
         """);
+
+    /// <summary>Mounts the live settings. Call it before the world starts.</summary>
+    public void MountSettings(string lines) => Files.Put($"{PodLayout.AccessFolder}/{AccessVersion}/settings", lines);
 
     public void MountList(string name, IEnumerable<string> lines) =>
         Files.Put($"{PodLayout.SetFolder}/{name}", string.Join('\n', lines));
@@ -240,6 +247,7 @@ internal abstract class SimulatedPod
         ["ACL", "LOG", _] => Replies.Texts([]),
         ["ACL", "USERS"] => Replies.Texts(Users.Keys),
         ["CLIENT", "NO-EVICT" or "KILL", ..] => Replies.Ok,
+        ["CLUSTER", "MIGRATION" or "GETSLOTMIGRATIONS", ..] => Replies.Error("ERR unknown subcommand"),
         _ => ExecuteOwn(words) ?? throw _world.Fail($"{Host} has no command {string.Join(' ', words)}"),
     };
 

@@ -98,6 +98,9 @@ internal sealed class ClusterMember : SimulatedPod
     public bool Suspects(ClusterMember other) =>
         other != this && !_world.IsAtRest && Now - _heardAt[other.Index] > _world.NodeTimeout;
 
+    /// <summary>When the other member last answered a ping, on this member's clock.</summary>
+    public long PongFrom(ClusterMember other) => UnixTimeAt(_world.IsAtRest ? Now : _heardAt[other.Index]);
+
     /// <summary>A client's write.</summary>
     public bool Accept()
     {
@@ -262,6 +265,7 @@ internal sealed class ClusterMember : SimulatedPod
         master_link_status:{(IsLinked ? "up" : "down")}
         master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}
         slave_repl_offset:{Writes * BytesPerWrite}
+        master_repl_offset:{Writes * BytesPerWrite}
 
         """;
 }

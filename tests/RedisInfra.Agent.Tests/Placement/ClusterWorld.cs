@@ -92,7 +92,8 @@ internal sealed class ClusterWorld : World
             text.Append($"{IdOf(member.Index)} {member.Ip}:6379@{member.BusPort},{member.Host} {flags}");
             text.Append(self.Suspects(member) ? ",fail " : " ");
             var pingSent = self.Suspects(member) ? 1 : 0;
-            text.Append($"{(isMaster ? "-" : IdOf(claim.Owner))} {pingSent} {long.MaxValue} {claim.Epoch} connected");
+            var pong = self.PongFrom(member);
+            text.Append($"{(isMaster ? "-" : IdOf(claim.Owner))} {pingSent} {pong} {claim.Epoch} connected");
             if (isMaster)
                 text.Append($" {FirstSlotOf(member.Shard)}-{FirstSlotOf(member.Shard + 1) - 1}");
             if (member == self && member.HasOpenSlot)

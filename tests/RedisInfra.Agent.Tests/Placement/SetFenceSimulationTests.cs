@@ -5,7 +5,7 @@ using RedisInfra.Contract.Pods;
 namespace RedisInfra.Agent.Tests.Placement;
 
 /// <summary>Single cases of the fence and the calls. <see cref="SetSimulationTests"/> has random faults.</summary>
-[Trait("Category", "Default")]
+[Trait("Category", "Slow")]
 public sealed class SetFenceSimulationTests
 {
     [Fact]

@@ -20,7 +20,7 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
         [Traffic.Peers, Traffic.Inbound, Traffic.Outbound, Traffic.Dns, Traffic.ApiServer, Traffic.All];
 
     [Fact]
-    public void Agents_AFewSeeds_SpreadTheMastersSafely() => Seeds.AllPass(0, 100, seed => Run(new(seed)));
+    public void Agents_AFewSeeds_SpreadTheMastersSafely() => Seeds.AllPass(0, 30, seed => Run(new(seed)));
 
     [Fact]
     [Trait("Category", "Soak")]

@@ -24,6 +24,7 @@ internal sealed class SetMember : SimulatedPod
     private long _retransmitAt;
     private long _readyAt;
     private bool _isLoading;
+    private bool _hasHadLink;
     private bool _hasWaitingWrite;
     private int _switchovers;
 
@@ -95,10 +96,10 @@ internal sealed class SetMember : SimulatedPod
             Save();
     }
 
-    /// <summary>A client's write. It waits for the end of a pause.</summary>
+    /// <summary>A client's write. It waits for the end of a pause or a hang.</summary>
     public void Write()
     {
-        _hasWaitingWrite = Now < Pause.Until;
+        _hasWaitingWrite = Now < Pause.Until || IsFrozen;
         var lacksReplica = _world.NeedsReplica && !InSyncReplicas.Any();
         if (_hasWaitingWrite || !IsMaster || HasDiskError || lacksReplica)
             return;
@@ -124,6 +125,7 @@ internal sealed class SetMember : SimulatedPod
             return;
         Upstream = null;
         _link = null;
+        _hasHadLink = false;
         _previous = Position;
         Position = Position with { Id = _world.NewReplicationId() };
         DisconnectReplicas();
@@ -138,6 +140,7 @@ internal sealed class SetMember : SimulatedPod
         // Only a snapshot contains the replication id and offset.
         Position = saved is null || HasAof ? new(_world.NewReplicationId(), 0) : saved.Position;
         _previous = new("", 0);
+        _hasHadLink = false;
         _isLoading = true;
         _readyAt = Now + (Data > 0 ? _world.LoadingTime() : 0);
         if (HasAof)
@@ -204,6 +207,8 @@ internal sealed class SetMember : SimulatedPod
             info.Append($"master_host:{Upstream}\nmaster_port:{PodLayout.ServerPort}\n");
             info.Append($"master_link_status:{(IsLinkUp ? "up" : "down")}\nslave_priority:{(HasPriority ? 100 : 0)}\n");
             info.Append($"master_last_io_seconds_ago:{(IsLinkUp ? (Now - _heardAt) / 1_000 : -1)}\n");
+            if (!IsLinkUp)
+                info.Append($"master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}\n");
         }
 
         foreach (var (index, replica) in Replicas.Index())
@@ -277,6 +282,7 @@ internal sealed class SetMember : SimulatedPod
         if (!Delivers(source))
             return;
         _heardAt = Now;
+        _hasHadLink |= !isCopying;
         if (IsCongested || (isCopying && Now < _readyAt))
             return;
         if (Data > 0 && source.Data == 0)

@@ -132,7 +132,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
         var role = _master.DemotedAt is null ? "master" : "slave";
         return Replies.Texts(
             "ip", Term.Master, "flags", flags, "config-epoch", $"{Term.Number}", "role-reported", role,
-            "down-after-milliseconds", $"{_world.DownAfter}", "runid", Term.Master,
+            "down-after-milliseconds", $"{_world.DownAfter}", "runid", _master.Process is null ? "" : Term.Master,
             "last-ok-ping-reply", $"{Now - _master.AnsweredAt}");
     }
 

@@ -19,7 +19,7 @@ internal static partial class PromQl
         .. ReadNames("nutcracker"), "redisinfra_proxy_kills_total",
         GuardMetrics.Used, GuardMetrics.Threshold, GuardMetrics.Limit, GuardMetrics.SlowedSeconds,
         GuardMetrics.SavesGivenUp, AgentMetrics.Role, AgentMetrics.Failovers, AgentMetrics.Switchovers,
-        AgentMetrics.LastFailover,
+        AgentMetrics.LastFailover, AgentMetrics.AwaitsMaster,
         // kube-state-metrics, the kubelets and cert-manager.
         "kube_cronjob_created", "kube_cronjob_spec_suspend", "kube_cronjob_status_active",
         "kube_cronjob_status_last_schedule_time", "kube_cronjob_status_last_successful_time",

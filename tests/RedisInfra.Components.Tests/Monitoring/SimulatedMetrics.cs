@@ -215,6 +215,7 @@ internal sealed class SimulatedMetrics
 
         // An agent reports 0 for "never", but the time of a promtool test begins at 0, too.
         Add(agents, pod, "", -1_000_000, AgentMetrics.LastFailover);
+        Add(agents, pod, "", 0, AgentMetrics.AwaitsMaster);
     }
 
     private void AddVolumeAndCertificate(string pvc)

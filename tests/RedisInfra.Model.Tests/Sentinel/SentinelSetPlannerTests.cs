@@ -1,3 +1,4 @@
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using static RedisInfra.Model.Tests.Sentinel.SetWorld;
@@ -115,6 +116,15 @@ public class SentinelSetPlannerTests
         one = one with { Settings = one.Settings.SetItem("replica-priority", "0") };
 
         Assert.IsNotType<SentinelSetPlan.Steps>(Plan(Running().With(one)));
+    }
+
+    [Fact]
+    public void Plan_ItsAgentHasBarredAReplica_ItStaysUnpromotable()
+    {
+        var one = Follower(2, 0) with { Priority = 0 };
+        var settings = one.Settings.SetItem("replica-priority", "0").SetItem(ElectionMark.Setting, ElectionMark.Title);
+
+        Assert.IsNotType<SentinelSetPlan.Steps>(Plan(Running().With(one with { Settings = settings })));
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using RedisInfra.Contract.Pods;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Security;
 
 namespace RedisInfra.Provider.Tests.Security;
@@ -14,18 +13,6 @@ public sealed class ServerDriftTests
 
         Assert.True(drift.HasWork);
         Assert.StartsWith("RI4644 a, b: The user app was changed by hand", $"{Assert.Single(drift.Warnings)}");
-    }
-
-    [Theory]
-    [InlineData(MigrationSettings.RedisWritePause)]
-    [InlineData(MigrationSettings.ValkeyWritePause)]
-    [InlineData(MigrationSettings.RedisErrorBehavior)]
-    public void From_SettingThatAKilledRunHasLeft_IsRevertedAndBlamesNobody(string setting)
-    {
-        var drift = ServerDrift.From([Answer("a", new ManualChange(false, setting))]);
-
-        Assert.True(drift.HasWork);
-        Assert.DoesNotContain("by hand", $"{Assert.Single(drift.Warnings)}");
     }
 
     [Fact]

@@ -24,16 +24,19 @@ internal sealed class Arrivals(MoveContext context)
     /// <summary>The destinations whose replicas have kept up so far.</summary>
     private readonly HashSet<string> _caughtUp = [];
 
+    /// <summary>A resumed window doesn't wait: its open slots hinder clients, and its keys have moved anyway.</summary>
+    public Task ReadyAsync(ClusterMasters masters, SlotWindow window) =>
+        window.IsResumed ? Task.CompletedTask : ReadyAsync(masters, window.To);
+
     /// <summary>Waits for the destination's replicas, unless they have confirmed an earlier window.</summary>
-    public Task ReadyAsync(ClusterMasters masters, SlotWindow window)
+    public Task ReadyAsync(ClusterMasters masters, Member destination)
     {
         lock (_lock)
         {
-            // A resumed window doesn't wait: its open slots hinder clients, and waiting wouldn't undo the moves so far.
-            if (window.IsResumed || _caughtUp.Contains(window.To.Name))
+            if (_caughtUp.Contains(destination.Name))
                 return Task.CompletedTask;
         }
-        return CatchUpAsync(masters, window.To);
+        return CatchUpAsync(masters, destination);
     }
 
     /// <summary>Records that keys are about to move.</summary>
@@ -51,6 +54,7 @@ internal sealed class Arrivals(MoveContext context)
         await CatchUpAsync(masters, arrival.To.Member);
         lock (_lock)
             _unconfirmed.Remove(arrival);
+        context.Holds?.Confirm(arrival.To.Member, arrival.Slots);
     }
 
     /// <summary>Counts the keys that were on their way to masters that have failed. No slot may be moving.</summary>

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Cluster;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;

@@ -12,6 +12,7 @@ internal sealed class MoveContext(
     private Arrivals? _arrivals;
     private WritePauseGuard? _handoffs;
     private ImportGuard? _imports;
+    private MoveHolds? _holds;
     private TemporarySettings? _settings;
     private TimedOutKeys? _timedOut;
 
@@ -33,6 +34,11 @@ internal sealed class MoveContext(
 
     /// <summary>Guards atomic imports against destinations that reject keys.</summary>
     public ImportGuard Imports => LazyInitializer.EnsureInitialized(ref _imports, () => new ImportGuard(this));
+
+    /// <summary>What the agents were told about the move; null without agents.</summary>
+    public MoveHolds? Holds => Options.CallAgent is { } callAgent
+        ? LazyInitializer.EnsureInitialized(ref _holds, () => new MoveHolds(this, callAgent))
+        : null;
 
     /// <summary>The settings that this run has changed at servers.</summary>
     public TemporarySettings Settings =>

@@ -1,3 +1,4 @@
+using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -52,6 +53,12 @@ public sealed record MoveOptions
 
     /// <summary>The time to wait for another run on the same cluster before refusing. 8 s.</summary>
     public TimeSpan WaitForOthers { get; init; } = TimeSpan.FromSeconds(8);
+
+    /// <summary>Reaches the agents, which delay failovers while slots are in transit; null without agents.</summary>
+    public AgentCaller? CallAgent { get; init; }
+
+    /// <summary>Receives the sentences that must stay in the log of the run.</summary>
+    public Func<string, Task>? Notify { get; init; }
 
     /// <summary>Receives the progress several times a second.</summary>
     public Action<MoveProgress>? Progress { get; init; }

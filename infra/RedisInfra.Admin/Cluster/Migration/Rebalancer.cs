@@ -6,6 +6,7 @@ using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Admin.Cluster.Migration;
@@ -92,6 +93,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         try
         {
             await context.Settings.RestoreAsync();
+            if (context.Holds is { } holds)
+                await holds.EndAsync();
         }
         finally
         {
@@ -256,6 +259,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         {
             _options.Report?.Invoke($"finishing {resume.Items.Length} slot(s) that a stopped move left open");
             context.Tally.Plan(resume.Items.Length, 0);
+            await HoldOpenSlotsAsync(context, observed, resume);
             await GuardedAsync(context, resume.KeepRole,
                 () => new OpenSlotRunner(context, observed, load).RunAsync(resume.Items));
             return;
@@ -267,11 +271,35 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         context.Tally.Plan(plan.Slots, plan.Keys);
         context.Imports.ForgetUnfinished();
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
+        await HoldAsync(context, observed, stage, usesWindows: plan.Method == MigrationMethod.Windows);
         await GuardedAsync(context, plan.KeepRole,
             () => plan.Method == MigrationMethod.Windows
                 ? new WindowRunner(context, observed, load).RunAsync(stage)
                 : new AtomicRunner(context, observed, load).RunAsync(stage, plan.Method),
             plan.Method != MigrationMethod.Windows);
+    }
+
+    private static async Task HoldAsync(
+        MoveContext context, ObservedCluster observed, ImmutableArray<SlotMove> stage, bool usesWindows)
+    {
+        if (context.Holds is not { } holds)
+            return;
+
+        // The new holds don't name the slots of earlier plans, so the replicas must have those keys first.
+        var masters = new ClusterMasters(context, observed);
+        await Task.WhenAll(stage.Select(move => move.To).Distinct().Select(
+            destination => context.Arrivals.ReadyAsync(masters, destination)));
+        var moves = stage.Select(move => (move.From, move.To, move.Slots)).ToList();
+        await holds.BeginAsync(ShardHold.Plan(observed, moves, usesWindows), isRequired: true);
+    }
+
+    private static async Task HoldOpenSlotsAsync(
+        MoveContext context, ObservedCluster observed, RebalanceResult.Resume resume)
+    {
+        var moves = resume.Items.OfType<OpenSlotStep.Finish>()
+            .Select(step => (step.From, step.To, SlotSet.FromSlots(step.Slot))).ToList();
+        if (context.Holds is { } holds && moves.Count > 0)
+            await holds.BeginAsync(ShardHold.Plan(observed, moves, usesWindows: true), isRequired: false);
     }
 
     /// <summary>Runs work while these members can't become replicas of other masters.</summary>

@@ -1,8 +1,8 @@
 using System.Globalization;
-using RedisInfra.Admin.Servers;
+using RedisInfra.Contract.Cluster;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 
@@ -62,7 +62,7 @@ internal abstract class SlotTaskDialect
     /// <summary>Redis 8.4 and later: the destination fetches.</summary>
     private sealed class RedisImport : SlotTaskDialect
     {
-        public override RespCommand List { get; } = RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL");
+        public override RespCommand List => SlotMigrations.RedisList;
 
         public override (string Setting, long Value) LongPause => (MigrationSettings.RedisWritePause, 60_000);
 
@@ -121,7 +121,7 @@ internal abstract class SlotTaskDialect
         /// </summary>
         public override long MaxKeys => 100_000;
 
-        public override RespCommand List { get; } = RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS");
+        public override RespCommand List => SlotMigrations.ValkeyList;
 
         /// <summary>Valkey pauses writes for twice the value of this setting.</summary>
         public override (string Setting, long Value) LongPause => (MigrationSettings.ValkeyWritePause, 30_000);
@@ -151,7 +151,7 @@ internal sealed record SlotTaskState(string Id, string Slots, string State, stri
     private static readonly string[] s_done = ["completed", "success"];
 
     /// <summary>Whether it has ended, with or without success.</summary>
-    public bool HasEnded => SlotTasksText.HasEnded(State);
+    public bool HasEnded => SlotMigrations.HasEnded(State);
 
     /// <summary>Whether it has moved all slots.</summary>
     public bool IsDone => s_done.Contains(State);

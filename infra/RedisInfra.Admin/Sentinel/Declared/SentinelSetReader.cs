@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
 using RedisInfra.Redis.Resp;
@@ -66,7 +67,7 @@ public static class SentinelSetReader
         if (server.Problem is not null)
             return server;
         var settings = ImmutableDictionary.CreateBuilder<string, string>();
-        foreach (var pattern in (string[])["min-replicas-*", "replica-priority"])
+        foreach (var pattern in (string[])["min-replicas-*", "replica-priority", ElectionMark.Setting])
         {
             try
             {

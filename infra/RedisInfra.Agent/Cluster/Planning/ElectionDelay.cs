@@ -3,58 +3,34 @@ using RedisInfra.Redis.ClusterNodes;
 namespace RedisInfra.Agent.Cluster.Planning;
 
 /// <summary>
-/// Decides for how long a replica that was cut off starts no election. Redis regards a master that has returned as
-/// failed for up to twice the node timeout. A replica whose network heals in that time would be elected, and the master
-/// would lose all writes since the cut. The delay only begins while the replica couldn't be elected anyway, so it
-/// has no part in an ordinary failover. Times are in milliseconds since 1970, as in CLUSTER NODES. Pure.
+/// Keeps a replica from replacing a master that has returned. Redis regards such a master as failed for up to twice the
+/// node timeout, and would elect its replica as soon as that replica may stand. Pure.
 /// </summary>
-internal sealed record ElectionDelay
+/// <param name="Since">When the replica last couldn't be elected for another reason.</param>
+internal sealed record ElectionDelay(DateTimeOffset Since)
 {
-    /// <summary>Redis only flags a member after the node timeout, and its master may have failed by then.</summary>
     private const long PongTimeoutMs = 2_000;
 
-    public static ElectionDelay None { get; } = new();
+    /// <summary>Whether a member answers the pings of the server that has listed it.</summary>
+    public static bool Answers(NodeRecord member, DateTimeOffset now) =>
+        member.PingSentMs == 0 || now.ToUnixTimeMilliseconds() - member.PingSentMs < PongTimeoutMs;
 
-    public bool IsOn { get; private init; }
-
-    private long RenewedAtMs { get; init; }
-
-    /// <summary>Whether the replica has heard most masters again since the delay began.</summary>
-    private bool HasHealed { get; init; }
-
-    /// <summary>A delay that an earlier agent has begun, or that has another reason than a cut.</summary>
-    public static ElectionDelay Resume(long nowMs) => new() { IsOn = true, RenewedAtMs = nowMs };
-
-    /// <param name="known">What the member knows.</param>
-    /// <param name="hasCurrentLink">Whether the member gets its master's writes.</param>
-    /// <param name="hasRestarted">Whether the member hasn't had a link since its start.</param>
-    public ElectionDelay Next(NodeTable known, bool hasCurrentLink, bool hasRestarted, TimeSpan nodeTimeout, long nowMs)
+    /// <summary>The delay after a step; null if the replica may be elected.</summary>
+    /// <param name="delay">The delay so far.</param>
+    /// <param name="master">The replica's master, as the replica knows it.</param>
+    /// <param name="mayStand">False if the replica is barred, or hasn't had a link since its start.</param>
+    /// <param name="hasCurrentLink">Whether the replica gets its master's writes.</param>
+    public static ElectionDelay? Next(
+        ElectionDelay? delay, NodeRecord? master, bool mayStand, bool hasCurrentLink, TimeSpan nodeTimeout,
+        DateTimeOffset now)
     {
-        if (known.Find(known.Self?.Master) is not { HasSlots: true } master || (hasCurrentLink && !master.IsFailing))
-            return None;
+        if (master is not { HasSlots: true, IsFailing: true })
+            return null;
+        if (!mayStand)
+            return new(now);
 
-        // Redis only elects a restarted replica once it has a link, which is just when its master takes writes again.
-        if (hasRestarted && master.IsFailing)
-            return this with { IsOn = true, RenewedAtMs = nowMs };
-
-        // A master that is only slow now and then must not renew the delay for ever.
-        var nodeTimeoutMs = (long)nodeTimeout.TotalMilliseconds;
-        var masters = known.Lines.Where(line => line.HasSlots).ToList();
-        var heard = masters.Count(line => Answers(line, HasHealed ? nodeTimeoutMs : PongTimeoutMs));
-        if (2 * heard <= masters.Count)
-            return this with { IsOn = true, RenewedAtMs = nowMs };
-        if (!IsOn)
-            return this;
-
-        var isCatchingUp = !hasCurrentLink && Answers(master, PongTimeoutMs);
-        if (isCatchingUp)
-            return this with { HasHealed = true, RenewedAtMs = nowMs };
-
-        // Redis reconnects to a silent member within the node timeout. A master that stays flagged although this
-        // replica copies it is cut off from the other masters, and must be replaced.
-        var limitMs = hasCurrentLink ? 3 * nodeTimeoutMs : nodeTimeoutMs + PongTimeoutMs;
-        return this with { HasHealed = true, IsOn = nowMs - RenewedAtMs <= limitMs };
-
-        bool Answers(NodeRecord line, long timeoutMs) => line.PingSentMs == 0 || nowMs - line.PingSentMs < timeoutMs;
+        // A master that stays flagged although this replica hears it is cut off from the others, and must be replaced.
+        var hasReturned = hasCurrentLink || Answers(master, now);
+        return hasReturned && now - delay?.Since <= 3 * nodeTimeout ? delay : null;
     }
 }

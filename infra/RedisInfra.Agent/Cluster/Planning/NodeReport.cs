@@ -57,6 +57,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="InfoText.ServerTimeUsec"/>
     public long ServerTimeUsec { get; init; }
 
+    /// <summary>For how long the member's server has run.</summary>
+    public TimeSpan Uptime { get; init; }
+
     /// <summary>Reads the answers of a server.</summary>
     /// <param name="info">CLUSTER INFO and INFO of a server that isn't loading.</param>
     /// <param name="nodes">CLUSTER NODES.</param>
@@ -73,6 +76,7 @@ public sealed record NodeReport(NodeTable? Nodes)
             IsClusterUp = ReplicaLink.IsClusterUp(info),
             HasRestarted = ReplicaLink.WasNeverUp(info),
             ServerTimeUsec = info.ServerTimeUsec,
+            Uptime = TimeSpan.FromSeconds(info.Number("uptime_in_seconds")),
         };
 
     /// <summary>

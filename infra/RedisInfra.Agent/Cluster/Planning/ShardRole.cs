@@ -73,17 +73,4 @@ public static class ShardRole
         var confirmations = masters.Count(line => line.IsMyself || heard.Contains(line.Id));
         return known.Self is { HasSlots: true } && 2 * confirmations <= masters.Count;
     }
-
-    /// <summary>
-    /// Whether a master reaches neither one of its replicas nor most masters, so that a replica may have replaced it.
-    /// </summary>
-    public static bool MayBeReplaced(NodeTable known)
-    {
-        var replicas = known.ShardPeers.ToList();
-        if (known.Self is not { HasSlots: true } || replicas.Count == 0 || replicas.Any(line => !line.IsFailing))
-            return false;
-
-        var masters = known.Lines.Where(line => line.HasSlots).ToList();
-        return 2 * masters.Count(line => line.IsFailing) > masters.Count;
-    }
 }

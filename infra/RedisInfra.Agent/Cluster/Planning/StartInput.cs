@@ -23,6 +23,9 @@ public sealed record StartInput(
     /// <summary>The replication id of the last server. The snapshot may have an earlier id.</summary>
     public string? ReplicationId { get; init; }
 
+    /// <summary>Whether a person has decided that a replica replaces this master.</summary>
+    public bool IsGivenUp { get; init; }
+
     /// <summary>The last failover order; null if there was none since the server has ended.</summary>
     public NodeOrder? Order { get; init; }
 

@@ -28,7 +28,7 @@ public static class StartPlanner
             [input.Names.Host, .. input.Names.ShardPeers, .. SomeOthers(input)],
         { KnownNodes.Self.HasSlots: true, SavedFiles.IsEmpty: true, IsElectionOver: true } =>
             [.. input.Shard, .. SomeOthers(input)],
-        { SavedFiles: SavedData.Aof, LastPosition: null } => [],
+        { SavedFiles: SavedData.Aof, LastPosition: null, IsGivenUp: false } => [],
         { KnownNodes.Self.HasSlots: true } or { SavedFiles: SavedData.None or SavedData.Damaged } => input.Shard,
         _ => [],
     };
@@ -165,6 +165,9 @@ public static class StartPlanner
     /// <summary>A master only starts if no replica has more data. Otherwise that replica is promoted first.</summary>
     private static NodeDecision PlanMaster(StartInput input, NodeRecord self, Answers answers)
     {
+        if (input.IsGivenUp)
+            return Wait("a person has given this master up, so it waits until a replica is promoted");
+
         var unreachable = input.ShardPeers.Where(peer => IsUnaccountedFor(input.Names, self, peer, answers))
             .Select(input.Names.HostOf).ToList();
         var (best, bestReport) = answers.Where(answer => answer.Value.Follows(self) && IsBetter(input, answer.Value))

@@ -1,3 +1,4 @@
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Errors;
 using RedisInfra.Contract.Sentinel;
 using RedisInfra.Redis.Diagnostics;
@@ -30,6 +31,23 @@ internal static class MasterElection
     private static readonly string s_missing = "no master answers, and not all members do. A loading or absent member "
         + $"may have newer data. {AgentAdvice.GiveUpAbsentMember("that member")}";
 
+    /// <summary>For how long the Sentinels haven't heard the master that they name.</summary>
+    public static Testimony TestimonyOf(SentinelObservation set, DateTimeOffset askedAt)
+    {
+        // A former master that has restarted answers too, but takes no writes.
+        var silence = set.Sentinels.Where(sentinel => sentinel is { HasHeardMaster: true, HasSeenReplica: false })
+            .Min(sentinel => (TimeSpan?)TimeSpan.FromMilliseconds(sentinel.SilenceMs));
+        return new(askedAt, silence, set.HasQuorum);
+    }
+
+    /// <summary>The host of the master for which the set waits, because its replicas are barred; else null.</summary>
+    public static string? FindAwaitedMaster(MemberReport self, SentinelObservation set)
+    {
+        var isDown = set.IsSentinelMajority(set.Sentinels.Count(sentinel => sentinel.IsMasterDown));
+        var hasCandidate = set.RunningMembers.Any(member => member.IsMaster || member.IsPromotable);
+        return isDown && !hasCandidate && MustAwaitMaster(self, set) ? set.LatestTerm.Master : null;
+    }
+
     /// <summary>The next step of a replica.</summary>
     public static MemberDecision Next(MemberInput input)
     {
@@ -52,6 +70,9 @@ internal static class MasterElection
         if (best.Host != self.Host)
             return Hold($"no master answers, and {best.Host} has the newest data of the reachable members");
 
+        if (MustAwaitMaster(self, set))
+            return Hold($"no master answers, and this replica lacks too many writes of {set.LatestTerm.Master}");
+
         // A leaving member is only promotable if no other replica has all writes. It then switches over.
         var hasDeclined = self is { IsLeaving: true, IsPromotable: false };
         if (hasDeclined || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
@@ -62,6 +83,13 @@ internal static class MasterElection
         var decision = PlanCampaign(input);
         var isConfirmed = decision.Step == MemberStep.Campaign && decision == input.Last;
         return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
+    }
+
+    /// <summary>A verdict only counts while the master is absent, and no person has given it up.</summary>
+    private static bool MustAwaitMaster(MemberReport self, SentinelObservation set)
+    {
+        var hasMasterReturned = set.RunningMembers.Any(member => member.Host == set.LatestTerm.Master);
+        return self.IsBarred && !hasMasterReturned && !HaveAllSurvivorsAnswered(set);
     }
 
     /// <summary>
@@ -139,7 +167,8 @@ internal static class MasterElection
             return Hold(s_missing);
 
         // If all members that answer have restarted, the master may have taken writes after they had stopped.
-        var hasWitness = set.RunningMembers.Any(member => member.HasJoined || member.Host == set.LatestTerm.Master);
+        var hasWitness = set.RunningMembers
+            .Any(member => member is { HasJoined: true, IsBarred: false } || member.Host == set.LatestTerm.Master);
         var doMostMembersAnswer = 2 * set.RunningMembers.Count() > Survivors(set).Count();
         if (!hasWitness || !doMostMembersAnswer)
             return Hold(s_missing);

@@ -1,4 +1,6 @@
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Sentinel;
+using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Sentinel.Planning;
@@ -12,9 +14,6 @@ public static class MasterFence
 {
     /// <summary>The age that the last acknowledgement of a replica can have while the replica is in sync.</summary>
     public static readonly TimeSpan AcknowledgementAge = TimeSpan.FromSeconds(ReplicaLink.MaxLagSeconds);
-
-    /// <summary>Replicas and Sentinels report once a second, so a shorter silence proves nothing.</summary>
-    public static readonly TimeSpan MinSilence = TimeSpan.FromSeconds(3);
 
     /// <summary>The next step.</summary>
     /// <param name="self">The member.</param>
@@ -31,7 +30,7 @@ public static class MasterFence
         if (!self.IsMaster)
             return self.IsSwitchingOver ? FenceStep.Keep : FenceStep.Open;
 
-        var isOverdue = sinceProof >= MinSilence && sinceProof.TotalMilliseconds >= set.Roster.DownAfterMs;
+        var isOverdue = sinceProof >= WriteFence.MinSilence && sinceProof.TotalMilliseconds >= set.Roster.DownAfterMs;
 
         // CLIENT PAUSE can't hold the writes back instead: it also blocks the Sentinels, which would then fail over.
         if (isOverdue || IsStoppingAlone(self) || hasFailedToSwitchOver)
@@ -74,7 +73,8 @@ public static class MasterFence
             : "most Sentinels don't hear it steadily, and a replica doesn't get its writes";
     }
 
-    private static bool HasProof(MemberReport self, SentinelObservation set) => ProofAge(self, set) < MinSilence;
+    private static bool HasProof(MemberReport self, SentinelObservation set) =>
+        ProofAge(self, set) < WriteFence.MinSilence;
 
     /// <summary>For how long a Sentinel may have missed the master; null if its answer proves nothing.</summary>
     private static TimeSpan? SilenceAt(Witness witness, MemberReport self, bool hasAcknowledgements)
@@ -112,17 +112,4 @@ public static class MasterFence
         var supporters = set.Sentinels.Count(sentinel => Names(sentinel, self) && !sentinel.IsMasterDown);
         return set.ReachesAllMembers || set.IsSentinelMajority(supporters);
     }
-}
-
-/// <summary>What the agent of a member does with the fence of its server.</summary>
-public enum FenceStep
-{
-    /// <summary>Nothing: a fenced server stays fenced, and any other server keeps taking writes.</summary>
-    Keep,
-
-    /// <summary>Makes the server refuse writes.</summary>
-    Close,
-
-    /// <summary>Lifts the fence, if there is one.</summary>
-    Open,
 }

@@ -161,7 +161,7 @@ public static class MemberPlanner
     /// </summary>
     private static bool IsLastSuccessor(MemberInput input)
     {
-        if (input.Self is not { IsLeaving: true, IsMaster: false, HasJoined: true } self)
+        if (input.Self is not { IsLeaving: true, IsMaster: false, HasJoined: true, IsBarred: false } self)
             return false;
         var staying = input.Others.Where(member => member is { IsMaster: false, IsLeaving: false }).ToList();
         return staying.Any(replica => replica.IsPromotable) && !staying.Any(IsCurrent);

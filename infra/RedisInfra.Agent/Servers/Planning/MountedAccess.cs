@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Security.Planning;
+using RedisInfra.Contract.Pods;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
@@ -33,6 +34,9 @@ public sealed record MountedAccess(
 
     /// <summary>The seconds between the pings that a master sends to its replicas.</summary>
     public int PingSeconds { get; } = ReplicaLink.PingSecondsIn(Settings);
+
+    /// <summary>Whether the keys can be computed again, so that no failover waits for a master.</summary>
+    public bool IsCache { get; } = Settings.Split('\n').Contains(PodLayout.CacheLine);
 
     /// <summary>The port that servers use among themselves.</summary>
     /// <param name="plain">The port without TLS.</param>

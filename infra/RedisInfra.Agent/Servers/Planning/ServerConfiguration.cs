@@ -75,8 +75,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     {
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
         ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +acl|users",
-        ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
-            + " +cluster|failover +cluster|saveconfig +cluster|setslot +cluster|links",
+        // An older server would refuse a rule for the subcommands of atomic migrations.
+        ServerKind.Cluster => $"{ServerRules} +cluster",
         _ => ServerRules,
     };
 

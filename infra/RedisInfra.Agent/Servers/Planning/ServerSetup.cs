@@ -16,9 +16,6 @@ public sealed record ServerSetup(
     /// <summary>The end of the process title of a cluster's member whose pod stops.</summary>
     internal const string StoppingMark = "redisinfra:stopping";
 
-    /// <summary>The end of the process title of a cluster's replica that delays its election after a cut.</summary>
-    internal const string CutOffMark = "redisinfra:cut-off";
-
     /// <summary>The setting with the addresses at which the server listens.</summary>
     internal const string Bind = "bind";
 
@@ -36,8 +33,7 @@ public sealed record ServerSetup(
 
     private string Title => Settings.GetValueOrDefault("proc-title-template", "");
 
-    private bool IsMarked =>
-        Title.Contains(StoppingMark, StringComparison.Ordinal) || Title.Contains(CutOffMark, StringComparison.Ordinal);
+    private bool IsMarked => Title.Contains(StoppingMark, StringComparison.Ordinal) || ElectionMark.IsIn(Settings);
 
     private bool IsFenced => WriteFence.IsAnyIn(Settings);
 

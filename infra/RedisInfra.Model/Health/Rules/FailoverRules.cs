@@ -59,8 +59,7 @@ internal static class FailoverRules
             foreach (var finding in Compare(pod, server.Settings, options))
                 yield return finding;
 
-            var hasTheData = server.IsMaster || server.IsLinkUp;
-            if (hasTheData && server.Settings.GetValueOrDefault(Priority) == "0")
+            if (server.LacksItsPriority)
                 yield return Changed(pod, Priority, "0", "100");
         }
     }

@@ -20,11 +20,14 @@ public sealed record ClusterRecovery(ImmutableArray<Promotion> Promotions, SlotS
     /// <summary>Whether there is work. After an interruption, the epochs may still have to be raised.</summary>
     public bool HasWork => !Promotions.IsEmpty || ServesWithoutMajority;
 
+    /// <summary>Whether so many masters are lost that they may have held elections among themselves.</summary>
+    public bool RaisesEpochs { get; private init; }
+
     /// <summary>What a person agrees to, for a comparison with a later plan.</summary>
     public string Summary => string.Join(", ", Promotions.Select(step => $"{step.Facts.Summary}: {step.Master.Slots}"));
 
     /// <param name="views">The views of all declared members.</param>
-    /// <param name="lost">The pods that have no ready node.</param>
+    /// <param name="lost">The pods that have no ready node, and those of each <see cref="StuckMaster"/>.</param>
     /// <param name="reports">The answers of the agents, by the names of the pods.</param>
     /// <exception cref="DiagnosticException">A lost member may run, or another member can't be asked.</exception>
     public static ClusterRecovery Plan(
@@ -61,7 +64,8 @@ public sealed record ClusterRecovery(ImmutableArray<Promotion> Promotions, SlotS
         // With cluster-require-full-coverage no, the other shards accept writes although some slots have no master.
         var unserved = SlotSet.All.Except(served);
         var serves = unserved.IsEmpty || views.Live.Any(view => view.IsStateOk);
-        return new([.. promotions], unserved, serves && HasLostHalfOfItsMasters(views, alive));
+        var hasLostHalf = HasLostHalfOfItsMasters(views, alive);
+        return new([.. promotions], unserved, serves && hasLostHalf) { RaisesEpochs = hasLostHalf };
 
         Promotion PromotionOf(NodeView.Live view)
         {

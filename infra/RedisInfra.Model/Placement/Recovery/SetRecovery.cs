@@ -26,10 +26,12 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
     public string Summary => $"{Name} {HasCopy}: {string.Join(", ", Candidates.Select(replica => replica.Summary))}";
 
     /// <summary>The plan; null if the set has lost no pod, or has a master that accepts writes.</summary>
-    /// <param name="lost">The pods that have no ready node.</param>
+    /// <param name="lost">The pods that have no ready node, and the stuck ones.</param>
+    /// <param name="stuck">The pods of each <see cref="StuckMaster"/>, which may still answer.</param>
     /// <exception cref="DiagnosticException">A lost pod may run, or another pod can't be asked.</exception>
     public static SetRecovery? Plan(
-        ObservedTopology.SentinelSet set, Observation observation, IReadOnlyCollection<string> lost)
+        ObservedTopology.SentinelSet set, Observation observation, IReadOnlyCollection<string> lost,
+        params IReadOnlyCollection<string> stuck)
     {
         var declared = set.Declared;
         var gone = declared.Members.Concat(declared.Sentinels).Where(pod => lost.Contains(pod.Name)).ToList();
@@ -40,7 +42,8 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
         var hasMaster = survivors.Any(pod => pod.ReadInfo()?.Text("role") == "master");
         var replicas = survivors.Where(pod => pod.ReadInfo()?.Text("role") == "slave")
             .Select(pod => ReplicaFacts.From(pod.Name, pod.Agent!.Health!)).ToList();
-        List<Diagnostic> refusals = [.. CheckAnswers(set, survivors, lost), .. CheckSentinels(set, lost, hasMaster)];
+        List<Diagnostic> refusals =
+            [.. CheckAnswers(set, survivors, lost, stuck), .. CheckSentinels(set, lost, hasMaster)];
         if (!hasMaster)
         {
             refusals.AddRange(replicas.Where(replica => replica.HearsMaster)
@@ -71,14 +74,15 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
         ServerAddress.TryParse(member.Endpoint, out var address) ? address.Host : member.Endpoint;
 
     private static IEnumerable<Diagnostic> CheckAnswers(
-        ObservedTopology.SentinelSet set, List<ObservedPod> survivors, IReadOnlyCollection<string> lost)
+        ObservedTopology.SentinelSet set, List<ObservedPod> survivors, IReadOnlyCollection<string> lost,
+        IReadOnlyCollection<string> stuck)
     {
         var members = survivors.Where(pod => pod.Agent is not null).Select(pod => pod.Name);
         var sentinels = set.Views.Sentinels.Where(sentinel => sentinel.Problem is null)
             .Select(sentinel => set.NameOf(sentinel.Endpoint));
         var answering = members.Concat(sentinels)
             .Concat(set.Views.Answering.Select(server => set.NameOf(server.Endpoint)).Intersect(lost)).ToList();
-        foreach (var pod in set.Declared.AllPods)
+        foreach (var pod in set.Declared.AllPods.Except(stuck))
         {
             if (lost.Contains(pod) && answering.Contains(pod))
                 yield return PlacementErrors.StillHeard.At(pod, "The pod answers, although its node isn't ready.");

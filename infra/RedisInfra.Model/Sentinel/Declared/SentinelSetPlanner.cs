@@ -79,9 +79,7 @@ public static class SentinelSetPlanner
                     yield return new SentinelSetStep.Configure(member.Endpoint, option, value, current);
             }
 
-            // A cancelled drain leaves a priority of 0. A replica without a link keeps it, because it may be empty.
-            var hasTheData = member.IsMaster || member.IsLinkUp;
-            if (hasTheData && member.Settings.GetValueOrDefault(Priority) == "0")
+            if (member.LacksItsPriority)
                 yield return new SentinelSetStep.Configure(member.Endpoint, Priority, "100", "0");
         }
     }

@@ -2,29 +2,34 @@ using RedisInfra.Agent.Cluster.Planning;
 
 namespace RedisInfra.Agent.Tests.Cluster.Planning;
 
-/// <summary>A replica in a cluster with three masters, and a node timeout of 15 s.</summary>
+/// <summary>A replica in a cluster with a node timeout of 15 s.</summary>
 public sealed class ElectionDelayTests
 {
     private const long Start = 1_000_000;
 
-    private ElectionDelay _delay = ElectionDelay.None;
+    private ElectionDelay? _delay;
+
+    private static string Id => new('b', 40);
 
     [Fact]
-    public void Next_OnlyItsMasterIsDead_NeverDelays() => Assert.False(IsOnAt(20, masterSilence: 20));
-
-    [Fact]
-    public void Next_TheMasterStaysAway_EndsAfterTheNodeTimeout()
+    public void Next_TheReplicaCouldAlwaysStand_NeverDelays()
     {
-        Assert.True(IsOnAt(0, masterSilence: 3, otherSilence: 3));
-        Assert.True(IsOnAt(17, masterSilence: 20));
-        Assert.False(IsOnAt(18, masterSilence: 21));
+        Assert.False(IsOnAt(20, masterSilence: 20));
+        Assert.False(IsOnAt(21, hasLink: true));
     }
 
     [Fact]
-    public void Next_TheMasterHasReturned_LastsUntilItIsCopiedAndNotFlagged()
+    public void Next_TheReplicaIsClearedWhileItsMasterIsAway_EndsAtOnce()
     {
-        Assert.True(IsOnAt(0, masterSilence: 3, otherSilence: 3));
-        Assert.True(IsOnAt(600));
+        Assert.True(IsOnAt(0, masterSilence: 20, mayStand: false));
+        Assert.False(IsOnAt(1, masterSilence: 21));
+    }
+
+    [Fact]
+    public void Next_TheMasterHasReturned_LastsUntilItIsNotFlagged()
+    {
+        Assert.True(IsOnAt(600, mayStand: false));
+        Assert.True(IsOnAt(601));
         Assert.True(IsOnAt(630, hasLink: true));
         Assert.False(IsOnAt(631, hasLink: true, isFlagged: false));
     }
@@ -32,46 +37,22 @@ public sealed class ElectionDelayTests
     [Fact]
     public void Next_TheCopiedMasterStaysFlagged_Ends()
     {
-        Assert.True(IsOnAt(0, masterSilence: 3, otherSilence: 3));
+        Assert.True(IsOnAt(0, masterSilence: 3, mayStand: false));
+        Assert.True(IsOnAt(45, hasLink: true));
         Assert.False(IsOnAt(46, hasLink: true));
     }
 
-    [Fact]
-    public void Next_AnotherMasterIsOftenSlow_IsNotRenewed()
-    {
-        Assert.True(IsOnAt(0, masterSilence: 3, otherSilence: 3));
-        Assert.True(IsOnAt(1, masterSilence: 4));
-        Assert.True(IsOnAt(10, masterSilence: 13, otherSilence: 3));
-        Assert.False(IsOnAt(20, masterSilence: 23, otherSilence: 3));
-    }
-
-    [Fact]
-    public void Next_TheReplicaStartsBeforeItsMaster_LastsUntilTheMasterIsNotFlagged()
-    {
-        Assert.False(IsOnAt(0, masterSilence: 3, isFlagged: false, hasRestarted: true));
-        Assert.True(IsOnAt(40, masterSilence: 43, hasRestarted: true));
-        Assert.True(IsOnAt(41, hasLink: true));
-        Assert.False(IsOnAt(46, hasLink: true, isFlagged: false));
-    }
-
-    private static string Id(char digit) => new(digit, 40);
-
     /// <summary>All times are in seconds. A silence is the age of an unanswered ping.</summary>
     private bool IsOnAt(
-        int time, int masterSilence = 0, int otherSilence = 0, bool hasLink = false, bool isFlagged = true,
-        bool hasRestarted = false)
+        int time, int masterSilence = 0, bool hasLink = false, bool isFlagged = true, bool mayStand = true)
     {
         var now = Start + (time * 1_000);
         var flags = isFlagged ? "master,fail" : "master";
-        var known = NodeTable.Parse($"""
-            {Id('a')} 10.0.0.1:6379@16379 myself,slave {Id('b')} 0 0 1 connected
-            {Id('b')} 10.0.0.2:6379@16379 {flags} - {PingSent(masterSilence)} 1 1 connected 0-99
-            {Id('c')} 10.0.0.3:6379@16379 master - {PingSent(otherSilence)} 1 2 connected 100-199
-            {Id('d')} 10.0.0.4:6379@16379 master - 0 1 3 connected 200-16383
-            """);
-        _delay = _delay.Next(known, hasLink, hasRestarted, TimeSpan.FromSeconds(15), now);
-        return _delay.IsOn;
-
-        long PingSent(int silence) => silence == 0 ? 0 : now - (silence * 1_000);
+        var pingSent = masterSilence == 0 ? 0 : now - (masterSilence * 1_000);
+        var known = NodeTable.Parse($"{Id} 10.0.0.2:6379@16379 {flags} - {pingSent} 1 1 connected 0-99");
+        _delay = ElectionDelay.Next(
+            _delay, known.Lines[0], mayStand, hasLink, TimeSpan.FromSeconds(15),
+            DateTimeOffset.FromUnixTimeMilliseconds(now));
+        return _delay is not null;
     }
 }

@@ -49,14 +49,6 @@ public sealed class ShardRoleTests
     }
 
     [Theory]
-    [InlineData(true, "p slave,fail? s", "o master,fail? - 1", "q master,fail? - 2")]
-    [InlineData(false, "p slave s", "o master,fail? - 1", "q master,fail? - 2")]
-    [InlineData(false, "p slave,fail s", "o master,fail - 1", "q master - 2")]
-    [InlineData(false, "o master,fail? - 1", "q master,fail? - 2")]
-    public void MayBeReplaced_OnlyWithoutReplicasAndMostMasters(bool mayBe, params string[] lines) =>
-        Assert.Equal(mayBe, ShardRole.MayBeReplaced(Table(["s myself,master - 0", .. lines])));
-
-    [Theory]
     [InlineData(true, "s myself,master - 0", "p")]
     [InlineData(false, "s myself,master - 0", "o")]
     [InlineData(false, "s myself,slave o", "p")]

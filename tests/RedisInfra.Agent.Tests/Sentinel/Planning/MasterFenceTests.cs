@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Sentinel.Planning;
+using RedisInfra.Agent.Servers.Planning;
 using RedisInfra.Contract.Sentinel;
 using RedisInfra.Contract.Servers;
 

@@ -6,7 +6,7 @@ namespace RedisInfra.Admin.Tests.Cluster.Simulation.Engine;
 internal sealed class SimulatedTime(Agenda agenda, Pump pump, Func<bool> isAlive) : TimeProvider
 {
     private const long MicrosecondsPerSecond = 1_000_000;
-    private static readonly DateTimeOffset s_start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     public override long TimestampFrequency => MicrosecondsPerSecond;
 
@@ -14,7 +14,7 @@ internal sealed class SimulatedTime(Agenda agenda, Pump pump, Func<bool> isAlive
 
     public override long GetTimestamp() => agenda.NowUs;
 
-    public override DateTimeOffset GetUtcNow() => s_start.AddMicroseconds(agenda.NowUs);
+    public override DateTimeOffset GetUtcNow() => Start.AddMicroseconds(agenda.NowUs);
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
