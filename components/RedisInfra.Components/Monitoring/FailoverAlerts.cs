@@ -17,8 +17,8 @@ internal static class FailoverAlerts
         yield return new(
             "RedisAwaitsMaster", $"{AgentMetrics.AwaitsMaster}{MetricsSource.AgentSeries(name, ns)} == 1", "0m",
             AlertSeverity.Critical, "The master of pod {{ $labels.pod }} is absent, and no replica may replace it",
-            $"The replica lacks keys that the master has. redisinfra status -n {ns} says what is missing. Bring the "
-                + $"master back, or give these keys up with redisinfra failover {name} --lost -n {ns}.");
+            $"The replica lacks keys that the master has. redisinfra status -n {ns} says what is missing, and how "
+                + "to give it up. Bringing the master back loses nothing.");
 
         var lastFailover = AgentMetrics.LastFailover + MetricsSource.AgentSeries(name, ns);
         yield return new(

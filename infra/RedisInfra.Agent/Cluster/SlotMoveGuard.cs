@@ -91,7 +91,7 @@ internal sealed class SlotMoveGuard(ServerFiles files, LocalServer server, Eligi
         if (files.State is not { AppliedAccessVersion: not null, DriftBaseline.Settings: var declared })
             throw new IOException("its server doesn't have the mounted users and settings yet");
 
-        string[] names = isOver ? MigrationSettings.All : [.. MigrationSettings.Durable.Keys];
+        var names = isOver ? MigrationSettings.All : [.. MigrationSettings.Durable.Keys];
         var current = await server.GetSettingsAsync(names);
         var wanted = isDurable ? MigrationSettings.Durable : declared;
         await server.SetAsync(wanted.IntersectBy(current.Keys, setting => setting.Key).Except(current));

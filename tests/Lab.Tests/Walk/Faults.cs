@@ -26,8 +26,9 @@ internal sealed class Faults(CliProject project, WalkLog log, Random random)
 
         // The other members of its shard fall behind it, if it is their master.
         var slowLinks = new List<PodFaults>();
-        var shard = target.Name[..target.Name.LastIndexOf('-')];
-        foreach (var pod in pods.Where(pod => slowFor > TimeSpan.Zero && pod != target && pod.Name.StartsWith(shard)))
+        var shard = target.Name[..(target.Name.LastIndexOf('-') + 1)];
+        bool IsInShard(LivePod pod) => pod.Name.StartsWith(shard, StringComparison.Ordinal);
+        foreach (var pod in pods.Where(pod => slowFor > TimeSpan.Zero && pod != target && IsInShard(pod)))
         {
             log.Add($"# tc limits the link to {pod.Name} to {KilobytesPerSecond} kB/s, for {slowFor.Seconds} s first.");
             slowLinks.Add(await PodFaults.SlowLinkAsync(pod.Uid, KilobytesPerSecond));

@@ -32,6 +32,20 @@ public sealed class MoveHoldSimulationTests
         Assert.NotNull(world.Master);
     });
 
+    [Fact]
+    public void Destination_IsCutOffDuringAnImport_CancelsItBeforeTheFence() => Seeds.AllPass(0, Count, seed =>
+    {
+        var world = Start(seed);
+        var master = world.Master!;
+        master.Import = "task";
+
+        master.CutUntil = world.Now + 10_000;
+        world.Pass(8_000);
+
+        Assert.False(world.Write(master));
+        Assert.Null(master.Import);
+    });
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -53,6 +53,9 @@ internal abstract class SimulatedPod
     /// <summary>Null while the server's container is down.</summary>
     public ServerProcess? Process { get; private set; }
 
+    /// <summary>The id of an atomic import of slots that runs until it is canceled; null if there is none.</summary>
+    public string? Import { get; set; }
+
     /// <summary>Whether the server has passed the gate, and listens.</summary>
     public bool IsStarted { get; private set; }
 
@@ -241,12 +244,17 @@ internal abstract class SimulatedPod
     {
         ["INFO", .. var sections] => RespValue.Bulk(_world.Deception.Info(string.Concat(sections.Select(InfoOf)))),
         ["CONFIG", "GET", .. var names] => GetSettings(names),
+        ["CONFIG", "SET", "min-replicas-to-write", not "0"] when Import is not null =>
+            throw _world.Fail($"{Host} is fenced, and rejects the keys that it imports"),
         ["CONFIG", "SET", .. var pairs] => SetSettings(pairs),
         ["ACL", "LIST"] => Replies.Texts(Users.Select(user => $"user {user.Key} {string.Join(' ', user.Value)}")),
         ["ACL", "SETUSER", var name, .. var rules] => Ok(() => Users[name] = rules),
         ["ACL", "LOG", _] => Replies.Texts([]),
         ["ACL", "USERS"] => Replies.Texts(Users.Keys),
         ["CLIENT", "NO-EVICT" or "KILL", ..] => Replies.Ok,
+        ["CLUSTER", "MIGRATION", "STATUS", "ALL"] when Import is not null =>
+            RespValue.Create([Replies.Texts("id", Import, "operation", "import", "state", "accumulate-buffer")]),
+        ["CLUSTER", "MIGRATION", "CANCEL", "ID", var id] when id == Import => Ok(() => Import = null),
         ["CLUSTER", "MIGRATION" or "GETSLOTMIGRATIONS", ..] => Replies.Error("ERR unknown subcommand"),
         _ => ExecuteOwn(words) ?? throw _world.Fail($"{Host} has no command {string.Join(' ', words)}"),
     };

@@ -25,8 +25,10 @@ internal abstract class SimulatedShard
     public bool HasFailedOver => Replicas.Any(IsMaster);
 
     /// <summary>Whether an agent reports that the shard waits for its master.</summary>
+#pragma warning disable RS0030 // The metrics are in memory, so the task has ended.
     public bool Complains => Replicas.Any(replica =>
         replica.Agent?.Supervisor.GetMetricsAsync().Result.Contains($"\n{AgentMetrics.AwaitsMaster} 1") is true);
+#pragma warning restore RS0030
 
     protected abstract IEnumerable<SimulatedPod> Members { get; }
 

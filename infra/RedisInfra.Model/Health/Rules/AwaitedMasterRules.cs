@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Findings;
 using RedisInfra.Model.Pods;
 
@@ -13,12 +14,16 @@ internal static class AwaitedMasterRules
         {
             if (pod.Agent?.Health?.AwaitedMaster is not { } master)
                 continue;
-            var name = pod.Labels.GetValueOrDefault(CommonLabels.Instance, "NAME");
             yield return Finding.About(
                 pod.Name, HealthLevel.Failing, PlacementErrors.MasterAwaited,
                 $"The shard waits for its master {master.Pod}, because {master.Reason}.",
                 remedy: $"Bring {master.Pod} back, which loses nothing. Only to give up what the replica lacks, run "
-                    + $"`redisinfra failover {name} --lost`.");
+                    + $"`redisinfra failover {NameOf(context.Declaration)} --lost`.");
         }
     }
+
+    /// <summary>The deployment's name. A pool's shards have names of their own, which begin with it.</summary>
+    private static string? NameOf(Declaration declaration) => declaration.Workloads
+        .Select(workload => workload.Selector?.GetValueOrDefault(CommonLabels.Instance))
+        .MinBy(instance => instance?.Length);
 }

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Resp;
 
 namespace Lab.Tests.Cluster.Migration;
 
-/// <summary>A cluster grows. The new replica stands still while keys arrive, and then its master fails.</summary>
+/// <summary>A member of a shard fails while keys arrive there.</summary>
 [Collection(WholeLabCollection.Name)]
 public sealed class FailedDestinationTests
 {
@@ -12,12 +12,11 @@ public sealed class FailedDestinationTests
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(40);
 
     [LabTheory]
-    [InlineData("atomic", "", false)]
-    [InlineData("windows", "image: docker.io/lab/redis:7.2", false)]
-    [InlineData("valkey", "engine: valkey", false)]
-    [InlineData("power", "", true)]
-    public async Task ScaleOut_TheDestinationFailsAheadOfItsReplica_LosesNoKey(
-        string variant, string setting, bool losesPower)
+    [InlineData("", false)]
+    [InlineData("image: docker.io/lab/redis:7.2", false)]
+    [InlineData("engine: valkey", false)]
+    [InlineData("", true)]
+    public async Task ScaleOut_TheDestinationFailsAheadOfItsReplica_LosesNoKey(string setting, bool losesPower)
     {
         await using var project = await CliProject.CreateAsync();
         project.WriteDeployment(Name, $"topology: cluster\nresources: {{ cpu: 20m, memory: 512Mi }}\n{setting}");
@@ -29,14 +28,48 @@ public sealed class FailedDestinationTests
             project.Set($"{Name}.shards", "4");
             await using var up = project.Start("up", "--yes", "--skip-preview");
             await FailAheadOfReplicaAsync(project, losesPower);
-            var first = await up.EndAsync(CliProject.Limit);
-            Timeline.Print($"{variant}: exit code {first.Exit}\n{first.Output}");
-            Assert.DoesNotContain("RI3257", first.Output);
 
-            await Poll.UntilAsync(async () => (await project.UpAsync()).Exit == 0, Poll.Healing, () => "a whole up");
-            (await project.WaitUntilHealthyAsync()).Succeeded();
-            Assert.Equal(Keys, await SendToAllAsync(project, "STRLEN"));
+            await AssertNoLossAsync(project, await up.EndAsync(CliProject.Limit));
         });
+    }
+
+    [LabFact]
+    public async Task ScaleIn_TheDestinationLosesTheReplicaThatItNeeds_LosesNoKey()
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteDeployment(Name, """
+            topology: cluster
+            shards: 4
+            resources: { cpu: 20m, memory: 512Mi }
+            config: { min-replicas-to-write: "1" }
+            """);
+        (await project.UpAsync()).Succeeded();
+        Assert.Equal(Keys, await SendToAllAsync(project, "SETRANGE", "30000", "x"));
+        var shard = await LiveShard.FindAsync(project, Name);
+        await using var master = shard.Connect(shard.Master);
+        var ownKeys = await master.SaysAsync("DBSIZE");
+
+        await project.ReportOnFailureAsync(async () =>
+        {
+            project.Set($"{Name}.shards", "3");
+            await using var up = project.Start("up", "--yes", "--skip-preview");
+            var deadline = Timeline.Now + Poll.Healing;
+            while (await master.SaysAsync("DBSIZE") == ownKeys)
+                Assert.True(Timeline.Now < deadline, "no key arrives");
+            PodFaults.KillProcess(shard.Replica.Uid);
+
+            await AssertNoLossAsync(project, await up.EndAsync(CliProject.Limit));
+        });
+    }
+
+    private static async Task AssertNoLossAsync(CliProject project, CliResult first)
+    {
+        Timeline.Print($"exit code {first.Exit}\n{first.Output}");
+        Assert.DoesNotContain("RI3257", first.Output);
+
+        await Poll.UntilAsync(async () => (await project.UpAsync()).Exit == 0, Poll.Healing, () => "a whole up");
+        (await project.WaitUntilHealthyAsync()).Succeeded();
+        Assert.Equal(Keys, await SendToAllAsync(project, "STRLEN"));
     }
 
     private static async Task FailAheadOfReplicaAsync(CliProject project, bool losesPower)
