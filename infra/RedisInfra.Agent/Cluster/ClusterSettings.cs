@@ -10,6 +10,7 @@ internal static class ClusterSettings
 {
     public const string NodeTimeout = "cluster-node-timeout";
     public const string NoFailover = "cluster-replica-no-failover";
+    public const string ValidityFactor = "cluster-replica-validity-factor";
     public const string Title = ElectionMark.Setting;
 
     /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>

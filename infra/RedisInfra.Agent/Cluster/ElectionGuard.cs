@@ -1,7 +1,9 @@
+using System.Globalization;
 using RedisInfra.Agent.Cluster.Planning;
 using RedisInfra.Agent.Pods;
 using RedisInfra.Agent.Servers;
 using RedisInfra.Agent.Servers.Planning;
+using RedisInfra.Contract.Cluster;
 using RedisInfra.Contract.Pods;
 using RedisInfra.Contract.Servers;
 using RedisInfra.Redis.ClusterNodes;
@@ -24,6 +26,7 @@ internal sealed class ElectionGuard(
     private readonly Pod _pod = files.Pod;
     private Witnesses? _witnesses;
     private ElectionDelay? _delay;
+    private DateTimeOffset _orderedAt;
 
     /// <summary>Whether the server has the setting; null if that hasn't been checked.</summary>
     private bool? _isMarked;
@@ -104,12 +107,11 @@ internal sealed class ElectionGuard(
         if (eligibility.NeedsTestimony || (hold is not null && isMasterSilent))
             poll.Ask(known, hold);
 
+        var isFresh = _witnesses?.MasterId == master?.Id && Now - _witnesses?.AskedAt < s_answerLifetime;
+        var witnesses = isFresh ? _witnesses : null;
         var obstacle = eligibility.IsBarred ? eligibility.State!.ExplainWithAmount() : null;
         if (obstacle is null && hold is not null)
-        {
-            var isFresh = _witnesses?.MasterId == master?.Id && Now - _witnesses?.AskedAt < s_answerLifetime;
-            obstacle = isMasterSilent && isFresh ? _witnesses!.FindTransit(hold) : MovingReason;
-        }
+            obstacle = isMasterSilent && witnesses is not null ? witnesses.FindTransit(hold) : MovingReason;
 
         var lack = obstacle ?? (replica.WasNeverUp ? "this replica hasn't copied its master since it started" : null);
         var isWaiting = lack is not (null or MovingReason) && IsWithoutSuccessor(known, master);
@@ -117,7 +119,20 @@ internal sealed class ElectionGuard(
 
         var nodeTimeout = files.Cluster.NodeTimeout;
         _delay = ElectionDelay.Next(_delay, master, mayStand: lack is null, replica.IsCurrent, nodeTimeout, Now);
+        if (lack is null && _delay is null)
+            await OrderIfOverdueAsync(replica, master, witnesses?.Testimony);
         return obstacle ?? (_delay is null ? null : "its master is still flagged as failed, and may be returning");
+    }
+
+    private async Task OrderIfOverdueAsync(ReplicaState replica, NodeRecord? master, Testimony? testimony)
+    {
+        var factor = int.Parse(files.DeclaredValue(ClusterSettings.ValidityFactor, "10"), CultureInfo.InvariantCulture);
+        var isDue = OverdueElection.IsDue(master, Now - replica.ReadAt, factor * files.Cluster.NodeTimeout, testimony);
+        if (!isDue || Now - _orderedAt < OverdueElection.Interval)
+            return;
+        _orderedAt = Now;
+        _pod.Log.Write("elect", "nobody has heard the master since this replica did, but Redis would elect it no more");
+        await server.SendAsync(PromotionCommand.For(NodeStep.Elect));
     }
 
     /// <summary>Whether most masters have given the master up, and no other replica stands for election.</summary>

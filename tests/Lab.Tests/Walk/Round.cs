@@ -63,10 +63,11 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         if (step.Accident is { } accident)
             await log.RunAsync(accident);
 
-        // That is about one step in three.
-        var hasMishaps = random.NextDouble() < (step.IsRisky ? 0.75 : 0.25);
+        // That is every second step that allows a fault, and about one in three of the others.
+        var hasFault = AllowsFault(step) && random.Next(2) == 0;
+        var hasMishaps = hasFault || random.NextDouble() < (step.IsRisky ? 0.75 : 0.25);
         var outcome = hasMishaps
-            ? await RunWithMishapsAsync(step)
+            ? await RunWithMishapsAsync(step, hasFault)
             : new Outcome(step.Action, [], IsApplied: (await log.RunAsync($"redisinfra {step.Command}")).Exit == 0);
         if (outcome.IsApplied && step.File != good)
             _history.Add(step.File);
@@ -83,14 +84,14 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
     }
 
     /// <summary>People whose update is stuck try one thing after the other, so a mishap may follow a mishap.</summary>
-    private async Task<Outcome> RunWithMishapsAsync(Step step)
+    private async Task<Outcome> RunWithMishapsAsync(Step step, bool beginsWithFault)
     {
         List<string> mishaps = [];
         bool isApplied;
         do
         {
             var pods = await project.PodsAsync($"app.kubernetes.io/instance={Steps.Name}");
-            var mishap = DrawMishap(step, hasPods: pods.Count > 0);
+            var mishap = beginsWithFault && mishaps.Count == 0 ? Fault : DrawMishap(step, hasPods: pods.Count > 0);
             mishaps.Add(mishap);
             Announce($"  with {mishap}");
             var result = await RunAsync(step, mishap, [.. pods.OrderBy(pod => pod.Name)]);
@@ -176,12 +177,15 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         if (hasPods && keepsKeys && !step.Kinds.HasFlag(ChangeKind.MovesData))
             mishaps.AddRange([Eviction, Eviction]);
 
-        // docs/data-loss.md names a shard that fails during a ring change, and a flush that an agent misses.
-        var isSafe = step.Accident is null && !(topology == "twemproxy" && step.Kinds.HasFlag(ChangeKind.MovesData));
-        if (hasPods && isSafe && _steps.SurvivesFaults(_history[^1]) && _steps.SurvivesFaults(step.File))
-            mishaps.AddRange(Enumerable.Repeat(Fault, mishaps.Count));
+        if (hasPods && AllowsFault(step))
+            mishaps.AddRange([Fault, Fault]);
         return _steps.Pick(mishaps);
     }
+
+    /// <summary>docs/data-loss.md names a shard that fails during a ring change, and a flush that is missed.</summary>
+    private bool AllowsFault(Step step) =>
+        step.Accident is null && !(topology == "twemproxy" && step.Kinds.HasFlag(ChangeKind.MovesData))
+        && _steps.SurvivesFaults(_history[^1]) && _steps.SurvivesFaults(step.File);
 
     private Task<CliResult> RunAsync(Step step, string mishap, IReadOnlyList<LivePod> pods)
     {

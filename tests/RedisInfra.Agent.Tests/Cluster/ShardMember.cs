@@ -254,7 +254,7 @@ internal sealed class ShardMember : SimulatedPod
         master_host:{Upstream.Ip}
         master_link_status:{(IsConnected ? "up" : "down")}
         master_last_io_seconds_ago:{SilentSeconds}
-        master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}
+        master_link_down_since_seconds:{(_hasHadLink ? (Now - _heardAt) / 1000 : -1)}
         slave_repl_offset:{_offset}
         master_repl_offset:{_offset}
 
