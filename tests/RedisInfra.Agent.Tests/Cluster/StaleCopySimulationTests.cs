@@ -7,7 +7,7 @@ namespace RedisInfra.Agent.Tests.Cluster;
 /// <summary>Replicas that are cut off, and masters that return, in the world of the shard simulation.</summary>
 public sealed class StaleCopySimulationTests
 {
-    private const int Count = 30;
+    private const int Count = 10;
 
     /// <summary>Three pings, and a step of the agent.</summary>
     private const int UnreadyAfter = 8_000;

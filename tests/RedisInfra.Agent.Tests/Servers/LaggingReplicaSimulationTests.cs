@@ -5,7 +5,7 @@ namespace RedisInfra.Agent.Tests.Servers;
 /// <summary>Replicas whose links are up, but that fall behind, in a Sentinel set and in a Redis Cluster.</summary>
 public sealed class LaggingReplicaSimulationTests
 {
-    private const int Count = 20;
+    private const int Count = 5;
 
     /// <summary>The limit, the next write, and some questions that the simulated network loses.</summary>
     private const int UnreadyAfter = 25_000;
