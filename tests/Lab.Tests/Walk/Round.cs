@@ -17,7 +17,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
     private const string Fault = "fault of a server";
     private const string Target = "--target", Replace = "--replace";
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
-    private const int MaxMishaps = 8;
+    private const int MaxMishaps = 8, MaxDraws = 100;
 
     private static readonly string[] s_options =
     [
@@ -43,7 +43,10 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         await log.BeginAsync();
         // This adds the salt of the passphrase, which each later file needs.
         (await log.RunAsync($"redisinfra stack init {CliProject.Stack}")).Succeeded();
-        _history.Add(_steps.DrawFirst(new StackText(await File.ReadAllTextAsync(project.StackFile))));
+        var empty = new StackText(await File.ReadAllTextAsync(project.StackFile));
+        var drawn = Enumerable.Range(0, MaxDraws).Select(_ => _steps.DrawFirst(empty));
+        var withFaults = favorite == "fault" ? drawn.FirstOrDefault(_steps.SurvivesFaults) : null;
+        _history.Add(withFaults ?? drawn.First());
         log.Use(_history[0]);
         (await log.RunAsync($"redisinfra {Step.Up} --skip-preview")).Succeeded();
         log.Add("# Write some keys now. After each step, redisinfra status must be ok, with an empty preview.");
