@@ -24,7 +24,7 @@ internal sealed class Faults(CliProject project, WalkLog log, Random random)
         var pods = await ServersAsync();
         var target = pods[draw.Pod % pods.Count];
 
-        // The other members of its shard fall behind it, if it is their master.
+        // The other pods of its StatefulSet fall behind it, if it is their master.
         var slowLinks = new List<PodFaults>();
         var shard = target.Name[..(target.Name.LastIndexOf('-') + 1)];
         bool IsInShard(LivePod pod) => pod.Name.StartsWith(shard, StringComparison.Ordinal);
