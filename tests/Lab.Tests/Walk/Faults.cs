@@ -22,13 +22,13 @@ internal sealed class Faults(CliProject project, WalkLog log, Random random)
         var delay = TimeSpan.FromSeconds(random.Next(15));
         var slowFor = TimeSpan.FromSeconds(random.Next(2) == 0 ? 0 : random.Next(5, 40));
         var pods = await ServersAsync();
-        var target = pods[draw.Pod % pods.Count];
+        var targets = slowFor > TimeSpan.Zero ? await FindMastersAsync(pods) : pods;
+        var target = targets[draw.Pod % targets.Count];
 
-        // The other pods of its StatefulSet fall behind it, if it is their master.
+        // Only replicas get a slow link, because a master with it is cut off, which is a fault of its own.
         var slowLinks = new List<PodFaults>();
-        var shard = target.Name[..(target.Name.LastIndexOf('-') + 1)];
-        bool IsInShard(LivePod pod) => pod.Name.StartsWith(shard, StringComparison.Ordinal);
-        foreach (var pod in pods.Where(pod => slowFor > TimeSpan.Zero && pod != target && IsInShard(pod)))
+        var set = target.Name[..(target.Name.LastIndexOf('-') + 1)];
+        foreach (var pod in pods.Except(targets).Where(pod => pod.Name.StartsWith(set, StringComparison.Ordinal)))
         {
             log.Add($"# tc limits the link to {pod.Name} to {KilobytesPerSecond} kB/s, for {slowFor.Seconds} s first.");
             slowLinks.Add(await PodFaults.SlowLinkAsync(pod.Uid, KilobytesPerSecond));
@@ -82,6 +82,13 @@ internal sealed class Faults(CliProject project, WalkLog log, Random random)
         }
 
         return null;
+    }
+
+    /// <summary>The pods that don't call themselves replicas.</summary>
+    private async Task<List<LivePod>> FindMastersAsync(List<LivePod> pods)
+    {
+        var roles = await Task.WhenAll(pods.Select(pod => project.RedisAsync(pod.Name, "ROLE")));
+        return [.. pods.Where((_, index) => !roles[index].Contains("slave", StringComparison.Ordinal))];
     }
 
     private async Task<List<LivePod>> ServersAsync() =>
