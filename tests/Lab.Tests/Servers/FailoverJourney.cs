@@ -58,6 +58,18 @@ public abstract class FailoverJourney(Journey.State state, string topology) : Jo
     public async Task Master_HangsAndIsReplaced_LosesNoWrite() =>
         Assert.Equal(TimeSpan.Zero, await WriteThroughAsync(ServerFault.Hang));
 
+    [Step]
+    public async Task Master_IsIdleAndHangs_IsReplaced()
+    {
+        var shard = await LiveShard.FindAsync(Project, Name);
+        await Task.Delay(ServerFault.SafeAge);
+
+        await using (await PodFaults.StopProcessAsync(shard.Master.Uid))
+            await Poll.UntilAsync(() => shard.IsMasterAsync(shard.Replica), s_fault, () => "a failover");
+
+        await Project.WaitUntilHealthyAsync();
+    }
+
     protected override async Task DeployAsync()
     {
         var own = topology == "sentinel" ? "replicas: 1\nproxy: { replicas: 1 }" : "";

@@ -59,9 +59,6 @@ internal sealed class ShardWorld : World
     /// <summary>Until then, most other masters are gone.</summary>
     public long NoVotesUntil { get; set; }
 
-    /// <summary>Until then, the client writes nothing.</summary>
-    public long QuietUntil { get; set; }
-
     public override int LossPercent => 5;
 
     public ShardMember? Master => Members.Where(member => member.IsMaster).MaxBy(member => member.Claim!.Epoch);

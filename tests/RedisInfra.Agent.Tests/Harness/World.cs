@@ -32,6 +32,9 @@ internal abstract class World
 
     public Datacenter Datacenter { get; }
 
+    /// <summary>Until then, the clients write nothing.</summary>
+    public long QuietUntil { get; set; }
+
     public long Now => Agenda.NowUs / 1_000;
 
     /// <summary>Is told what happens, to understand a seed that fails.</summary>

@@ -128,9 +128,11 @@ internal sealed class SetWorld : World
                 pod.RunKubelet();
             foreach (var member in Members)
                 member.Tick();
-            ConnectedMember?.Write();
+            var writes = Now >= QuietUntil;
+            if (writes)
+                ConnectedMember?.Write();
             var sentinel = Pick(Sentinels);
-            if (FindMember(sentinel.Term.Master) is { IsRunning: true } master && sentinel.Reaches(master))
+            if (writes && FindMember(sentinel.Term.Master) is { IsRunning: true } master && sentinel.Reaches(master))
             {
                 master.Write();
                 // Some writes are replicated at once, and others only with the next tick.

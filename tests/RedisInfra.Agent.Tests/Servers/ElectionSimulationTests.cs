@@ -117,6 +117,20 @@ public sealed class ElectionSimulationTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Topologies))]
+    public void Master_IsIdleAndFails_IsReplacedInTime(string topology) => ForEach(topology, shard =>
+    {
+        var world = shard.World;
+        world.QuietUntil = long.MaxValue;
+        world.Pass(world.Between(30_000, 60_000));
+
+        Cause(shard, (Fault)world.Between(0, 4), Absence);
+        world.Pass(shard.FailoverTime);
+
+        Assert.True(shard.HasFailedOver);
+    });
+
+    [Theory]
+    [MemberData(nameof(Topologies))]
     public void Master_FailsWhileDnsAndItsAgentAreDown_IsReplacedInTime(string topology) => ForEach(topology, shard =>
     {
         foreach (var replica in shard.Replicas)
