@@ -76,9 +76,19 @@ internal sealed partial class FakeKubernetes
             return cluster.Find(kind, name, @namespace);
         }
 
-        public Task<JsonObject?> GetMetadataAsync(
-            string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken) =>
-            GetAsync(apiVersion, kind, @namespace, name, cancellationToken);
+        public async Task<JsonObject?> GetMetadataAsync(
+            string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken)
+        {
+            if (await GetAsync(apiVersion, kind, @namespace, name, cancellationToken) is not { } found)
+                return null;
+
+            return new()
+            {
+                ["apiVersion"] = "meta.k8s.io/v1",
+                ["kind"] = "PartialObjectMetadata",
+                ["metadata"] = found["metadata"]!.DeepClone(),
+            };
+        }
 
         public async Task<KubeList> ListAsync(
             string apiVersion, string kind, string? @namespace, KubeSelector? selector,

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -19,6 +20,9 @@ internal static class WrittenContent
     /// <summary>Annotations are shown where the data of a Secret is hidden, so each guess has to be slow.</summary>
     private const int DigestIterations = 50_000;
     private const int DigestBytes = 16;
+
+    /// <summary>A run writes and observes the same content many times, and pays for each digest once.</summary>
+    private static readonly ConcurrentDictionary<(string Address, string Content), string> s_digests = new();
 
     /// <summary>A copy of the manifest, with the record if it is of a kind that observations compare.</summary>
     public static JsonObject On(JsonObject manifest)
@@ -102,11 +106,16 @@ internal static class WrittenContent
         _ => JsonNode.DeepEquals(live, written),
     };
 
-    /// <summary>The salt is the address, so that writing the same content again changes nothing.</summary>
     private static string DigestOf(JsonObject secret, IEnumerable<string> keys)
     {
         var content = string.Concat(keys.Select(key => $"{key}\0{secret["data"]?[key]}\0"));
-        var salt = SHA256.HashData(Encoding.UTF8.GetBytes(AddressOf(secret)));
+        return s_digests.GetOrAdd((AddressOf(secret), content), key => Digest(key.Address, key.Content));
+    }
+
+    /// <summary>The salt is the address, so that writing the same content again changes nothing.</summary>
+    private static string Digest(string address, string content)
+    {
+        var salt = SHA256.HashData(Encoding.UTF8.GetBytes(address));
         var digest = Rfc2898DeriveBytes.Pbkdf2(content, salt, DigestIterations, HashAlgorithmName.SHA256, DigestBytes);
         return Convert.ToHexStringLower(digest);
     }
