@@ -92,7 +92,7 @@ internal sealed class Faults(CliProject project, WalkLog log, Random random)
     }
 
     private async Task<List<LivePod>> ServersAsync() =>
-        [.. (await project.PodsAsync(CliProject.MemberLabels(Steps.Name))).OrderBy(pod => pod.Name)];
+        [.. (await project.PodsAsync(Steps.ServerLabels)).OrderBy(pod => pod.Name)];
 
     private sealed record Draw(string Kind, int Pod, int Seconds);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Health;
 
 namespace Lab.Tests.Walk;
@@ -93,7 +94,7 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         bool isApplied;
         do
         {
-            var pods = await project.PodsAsync($"app.kubernetes.io/instance={Steps.Name}");
+            var pods = await project.PodsAsync(CommonLabels.OwnSelector);
             var mishap = beginsWithFault && mishaps.Count == 0 ? Fault : DrawMishap(step, hasPods: pods.Count > 0);
             mishaps.Add(mishap);
             Announce($"  with {mishap}");
@@ -128,13 +129,8 @@ internal sealed class Round(CliProject project, WalkLog log, string topology, st
         Timeline.Print($"  {title}");
     }
 
-    private async Task<List<string>> ServersAsync()
-    {
-        var labels = topology == "zookeeper"
-            ? "app.kubernetes.io/component=server"
-            : CliProject.MemberLabels(Steps.Name);
-        return [.. (await project.PodsAsync(labels)).Select(pod => pod.Name).Order()];
-    }
+    private async Task<List<string>> ServersAsync() =>
+        [.. (await project.PodsAsync(Steps.ServerLabels)).Select(pod => pod.Name).Order()];
 
     /// <summary>What must hold after a plain up of the last good file.</summary>
     private async Task VerifyAsync(bool isHealing)

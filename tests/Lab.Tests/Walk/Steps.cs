@@ -28,6 +28,9 @@ internal sealed class Steps(string topology, string @namespace, Random random)
 {
     public const string Name = "orders";
 
+    /// <summary>Selects the servers, also those of a pool, whose shards have names of their own.</summary>
+    public const string ServerLabels = "app.kubernetes.io/component in (node,server)";
+
     /// <summary>Most settings are harmless, so a kind of change is drawn first, and then one of its settings.</summary>
     private static readonly ChangeKind[] s_kinds =
     [
