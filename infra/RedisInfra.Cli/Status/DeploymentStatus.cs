@@ -145,7 +145,7 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         DeployedComponent deployment, Declaration declaration, Observation observation)
     {
         var health = DeploymentHealth.Evaluate(declaration, observation);
-        var findings = FindUnfinished(deployment).Concat(UnfinishedRestarts.Find(observation))
+        var findings = FindUnfinished(deployment).Concat(UnfinishedRestarts.Find(declaration, observation))
             .Concat(health.Findings).Concat(NotesOnRecord(deployment));
         return health with { Findings = DeploymentHealth.Combine(findings).Findings };
     }

@@ -11,9 +11,10 @@ namespace RedisInfra.Model.Health.Findings;
 public static class UnfinishedRestarts
 {
     /// <summary>One finding for each StatefulSet. A StatefulSet that was edited by hand has its own finding.</summary>
-    public static IEnumerable<Finding> Find(Observation observation)
+    public static IEnumerable<Finding> Find(Declaration declaration, Observation observation)
     {
-        var unedited = observation.Objects.Where(found => found is { Kind: Kinds.StatefulSet, Editors: [] });
+        var unedited = observation.Objects.Where(found => found is { Kind: Kinds.StatefulSet, Editors: [] })
+            .IntersectBy(declaration.OfKind(Kinds.StatefulSet).Select(set => set.Name), found => found.Name);
         foreach (var set in unedited)
         {
             var pods = observation.Pods.Where(pod => pod.Workload == set.Name && pod.IsOutdated).ToList();
