@@ -141,21 +141,31 @@ internal sealed class RolloutWork(
     private async Task ReplaceBrokenPodsDuringAsync(Task waiting, CancellationToken cancellationToken)
     {
         var wait = new Wait("pods to be ready", TimeSpan.MaxValue, s_pollInterval, environment.Time);
-        var reported = new HashSet<string>();
-        while (_broken.Count > 0 && await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
+        var refusals = new Dictionary<string, Diagnostic>();
+        try
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            var observed = await pods.ObserveAsync(cancellationToken);
-            foreach (var pod in observed.Outdated.Where(IsBroken))
+            while (_broken.Count > 0 && await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
             {
-                if (await pods.TryDeleteAsync([pod], cancellationToken) is not [{ Refusal: { } refusal }])
-                    _done.Enqueue(pod.Name);
-                else if (reported.Add(pod.Name))
-                    await log.WarnAsync(change.Urn, $"{refusal}");
+                cancellationToken.ThrowIfCancellationRequested();
+                var observed = await pods.ObserveAsync(cancellationToken);
+                foreach (var pod in observed.Outdated.Where(IsBroken))
+                {
+                    if (await pods.TryDeleteAsync([pod], cancellationToken) is not [{ Refusal: { } refusal }])
+                        _done.Enqueue(pod.Name);
+                    else if (refusals.TryAdd(pod.Name, refusal))
+                        log.Progress(change.Urn, $"{refusal}");
+                }
             }
-        }
 
-        await waiting;
+            await waiting;
+        }
+        catch
+        {
+            // Only now is a refusal final. Otherwise, a later round restarts the pod.
+            foreach (var name in refusals.Keys.Except(_done))
+                await log.WarnAsync(change.Urn, $"{refusals[name]}");
+            throw;
+        }
     }
 
     /// <summary>
