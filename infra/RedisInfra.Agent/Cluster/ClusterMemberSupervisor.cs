@@ -57,7 +57,7 @@ internal sealed class ClusterMemberSupervisor : MemberSupervisor
         _roles = new RoleReporter(Files, Server);
         _roleWatcher = new ClusterRoleWatcher(Files, Server, _peers);
         _responder = new ClusterResponder(
-            Files, Server, _roles, _roleWatcher, () => _state.StatusWithoutServer,
+            Files, Server, _roles, _roleWatcher, Eligibility, () => _state.StatusWithoutServer,
             switchOver: (replica, cause) => SwitchOverAsync(new(replica), cause), Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions, Lag);
         _retiring = new RetiringMember(pod, Server);
@@ -224,7 +224,8 @@ internal sealed class ClusterMemberSupervisor : MemberSupervisor
         if (isDamaged)
         {
             OtherCopy = StartPlanner.CopyOf(input.KnownNodes, answers);
-            PeerWithData = answers.FirstOrDefault(answer => answer.Value.HasData).Key;
+            PeerWithData = answers.FirstOrDefault(peer => peer.Value.HasData && peer.Value.MissingBytes <= BytesToCut)
+                .Key;
         }
 
         var next = StartPlanner.Next(input, answers);

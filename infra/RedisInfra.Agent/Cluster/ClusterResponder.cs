@@ -15,12 +15,14 @@ namespace RedisInfra.Agent.Cluster;
 /// <param name="server">This pod's server.</param>
 /// <param name="roles">Answers the agent that spreads the masters.</param>
 /// <param name="roleWatcher">Is told of each order.</param>
+/// <param name="eligibility">Knows what this member lacks.</param>
 /// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
 /// <param name="switchOver">Makes a switchover to the replica with this node ID, for this cause.</param>
 /// <param name="wake">Called when an order has taken effect, so that clients are told at once.</param>
 internal sealed class ClusterResponder(
     ServerFiles files, LocalServer server, RoleReporter roles, ClusterRoleWatcher roleWatcher,
-    Func<ClusterMemberStatus> statusWithoutServer, Func<string, string, Task<AgentReply>> switchOver, Action wake)
+    EligibilityWatcher eligibility, Func<ClusterMemberStatus> statusWithoutServer,
+    Func<string, string, Task<AgentReply>> switchOver, Action wake)
 {
     /// <summary>Shorter than the one second for which other agents wait for an answer.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(800);
@@ -81,6 +83,7 @@ internal sealed class ClusterResponder(
                 Declines = status.Declines || _pod.IsLeaving,
                 IsLeaving = _pod.IsLeaving,
                 WasJustElected = roleWatcher.WasJustElected,
+                MissingBytes = eligibility.MissingBytes,
             };
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))

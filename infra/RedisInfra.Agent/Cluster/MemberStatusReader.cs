@@ -53,6 +53,7 @@ internal static class MemberStatusReader
                 WasJustElected = status.WasJustElected,
                 IsLeaving = status.IsLeaving,
                 HasDiskError = status.HasDiskError,
+                MissingBytes = status.MissingBytes,
             };
         }
 

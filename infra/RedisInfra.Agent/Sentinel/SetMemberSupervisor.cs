@@ -155,7 +155,7 @@ internal sealed class SetMemberSupervisor : MemberSupervisor
         if (set.Master is not null)
             Replacement.NoteSuccessor();
         OtherCopy = MemberPlanner.CopyOf(self, set);
-        PeerWithData = MemberPlanner.PeerWithData(self, set);
+        PeerWithData = MemberPlanner.PeerWithData(self, set, BytesToCut);
         _state = _state with
         {
             Announced = news,
@@ -340,7 +340,7 @@ internal sealed class SetMemberSupervisor : MemberSupervisor
     }
 
     private Task<RespValue> FollowNobodyAsync() =>
-        Server.SendAsync(["REPLICAOF", .. ServerConfiguration.Nobody.Split(' ')]);
+        Server.SendAsync(["REPLICAOF", NoMaster.Host, NoMaster.Port]);
 
     /// <param name="isPromotable">Whether Sentinels may promote the member, unless it is barred.</param>
     /// <param name="hasJoined">
@@ -362,6 +362,7 @@ internal sealed class SetMemberSupervisor : MemberSupervisor
         {
             IsCandidate = _state.Decision.Step is MemberStep.Campaign or MemberStep.Promote,
             IsBarred = Eligibility.IsBarred,
+            MissingBytes = Eligibility.MissingBytes,
             IsGivenUp = Replacement.IsGivenUp,
         };
     }

@@ -22,6 +22,9 @@ internal sealed class EligibilityWatcher(ServerFiles files, LagWatcher lag)
     /// <summary>Whether the server must not be elected. A cache doesn't wait for missing writes.</summary>
     public bool IsBarred => State?.Bar is { } bar && (!_isCache || bar.Reason == BarReason.WrongMaster);
 
+    /// <inheritdoc cref="Eligibility.MissingBytes"/>
+    public long MissingBytes => State?.MissingBytes ?? 0;
+
     public bool NeedsTestimony => !_isCache && State?.NeedsTestimony(_pod.Time.GetUtcNow()) is true;
 
     /// <summary>The master for which the shard waits; null unless it waits.</summary>
@@ -66,6 +69,8 @@ internal sealed class EligibilityWatcher(ServerFiles files, LagWatcher lag)
         _isCache = access.IsCache;
         if (info?.Text("role") == "master")
         {
+            if (Awaited is { } given)
+                _pod.Log.Write(EventNames.LostWrites, $"{given.Pod} was replaced although {given.Reason}");
             State = null;
             Awaited = null;
         }

@@ -60,6 +60,9 @@ internal class ServerSupervisor : RedisSupervisor
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>
     protected string? Damage => _state.Check?.Result.Damage;
 
+    /// <summary>How many bytes a repair would remove from the end of the AOF.</summary>
+    protected long BytesToCut => _state.Check?.Result.BytesToCut ?? 0;
+
     /// <summary>
     /// Another server that is known to have the data, so that this server's files aren't needed; null if no such server
     /// is known.
@@ -67,7 +70,8 @@ internal class ServerSupervisor : RedisSupervisor
     protected string? OtherCopy { get; set; }
 
     /// <summary>
-    /// While the files are damaged: another member of the shard that has any data; null if there is none.
+    /// While the files are damaged: another member of the shard that has any data, unless it is known to lack more than
+    /// <see cref="BytesToCut"/>; null if there is none.
     /// </summary>
     protected string? PeerWithData { get; set; }
 

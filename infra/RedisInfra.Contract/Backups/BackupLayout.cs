@@ -1,5 +1,6 @@
 using RedisInfra.Contract.Backups.Format;
 using RedisInfra.Contract.Pods;
+using RedisInfra.Contract.Servers;
 
 namespace RedisInfra.Contract.Backups;
 
@@ -144,7 +145,7 @@ public static class BackupLayout
     public static IReadOnlyList<string> ServerArguments { get; } =
     [
         "--port", "0", "--unixsocket", PodLayout.Socket, "--dir", Scratch, "--dbfilename", Loaded, "--save", "",
-        "--enable-debug-command", "yes", "--replicaof", "127.0.0.1", "1",
+        "--enable-debug-command", "yes", "--replicaof", NoMaster.Host, NoMaster.Port,
         "--sanitize-dump-payload", "yes", "--logfile", ServerLog, "--loglevel", "verbose",
     ];
 

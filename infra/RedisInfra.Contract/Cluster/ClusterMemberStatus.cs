@@ -35,4 +35,7 @@ internal sealed record ClusterMemberStatus
 
     /// <summary>Whether the member refuses writes because it can't write its files.</summary>
     public bool HasDiskError { get; init; }
+
+    /// <inheritdoc cref="Sentinel.MemberReport.MissingBytes"/>
+    public long MissingBytes { get; init; }
 }

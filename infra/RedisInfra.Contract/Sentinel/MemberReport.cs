@@ -90,6 +90,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>Whether the member lacks too many writes to be promoted while its master is absent.</summary>
     public bool IsBarred { get; init; }
 
+    /// <summary>How much of its master's writes a barred member lacks at least; 0 if that isn't known.</summary>
+    public long MissingBytes { get; init; }
+
     /// <summary>Whether a person has given this master up, so that it counts as a pod that is off.</summary>
     public bool IsGivenUp { get; init; }
 

@@ -265,7 +265,7 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor WritesLost = new(
         "RI4955",
-        Text: "A former master has discarded writes that its successor never got.",
+        Text: "A failover has lost writes that the new master never got.",
         Cause: "",
         Remedy: "Check your application's data up to that time. `redisinfra events` shows the failover.",
         Severity.Warning);

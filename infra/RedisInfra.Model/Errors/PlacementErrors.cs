@@ -45,7 +45,7 @@ public static class PlacementErrors
         "RI5113",
         Text: "A shard waits for its absent master, because no replica may be elected.",
         Cause: "A failover would lose keys that the master still has.",
-        Remedy: "Bring the master back, which loses nothing. Only to give up what the replica lacks, run "
+        Remedy: "Bring the master back, which has the writes that the replica lacks. Only to give them up, run "
             + "`redisinfra failover NAME --lost`.");
 
     public static readonly DiagnosticDescriptor NodeIsReady = new(

@@ -41,6 +41,7 @@ public static class AofFormat
                 $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
                 isLast ? (name, length) : null)
             {
+                BytesToCut = isLast ? file.Length - length : 0,
                 Gap = endOfGap is { } end ? (name, length, end) : null,
             };
         }

@@ -8,6 +8,9 @@ public sealed record FileIntegrity(string? Damage, (string File, long Length)? T
     /// <summary>Nothing is damaged.</summary>
     public static FileIntegrity Intact { get; } = new(Damage: null);
 
+    /// <summary>How many bytes the <see cref="Truncation"/> removes.</summary>
+    public long BytesToCut { get; init; }
+
     /// <summary>
     /// The zeros between two commands of an AOF that cause the damage; null for other damage. When its disk is full,
     /// Redis truncates a partly written command, but later writes the whole command at the old position in the file.

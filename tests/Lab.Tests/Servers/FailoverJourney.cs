@@ -43,6 +43,7 @@ public abstract class FailoverJourney(Journey.State state, string topology) : Jo
 
         await Project.WaitUntilHealthyAsync();
         Assert.True(await shard.IsMasterAsync(shard.Replica));
+        (await Project.RunAsync("status")).Says($"RI4955 {shard.Replica.Name}", $"{shard.Master.Name} was replaced");
     }
 
     [Step]

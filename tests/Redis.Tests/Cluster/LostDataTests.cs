@@ -199,6 +199,22 @@ public sealed class LostDataTests
         await pods.HasAllAsync();
     }
 
+    [Fact]
+    public async Task Repair_OfAMasterWhoseReplicaLacksMore_KeepsTheMastersKeys()
+    {
+        await using var pods = new ClusterPods(RedisPersistence.Aof(RedisAofSync.Always), nodeTimeout: 60);
+        await pods.FillAsync();
+        var (master, replica) = (pods.Of(0, 0), pods.Of(0, 1));
+        await DamagedLead.ArrangeAsync(master, [replica], pods.Deadline);
+        await pods.StartAsync(master);
+
+        await DamagedLead.RepairAsync(master, pods.Deadline);
+
+        await pods.UntilReadyAsync(master, replica);
+        await pods.HasAllAsync();
+        Assert.Equal("kept", await pods.CliAsync(master, "GET", DamagedLead.Key));
+    }
+
     /// <summary>Its keys are lost. Its slots aren't, and the others' keys neither.</summary>
     [Fact]
     public async Task Shard_LosesAllItsDisks_ServesItsSlotsAgain()

@@ -150,6 +150,19 @@ public sealed class MemberTests : SetTest
     }
 
     [Fact]
+    public async Task Repair_OfAMasterWhoseReplicasLackMore_KeepsTheMastersKeys()
+    {
+        var master = await FillAsync();
+        await DamagedLead.ArrangeAsync(master, [.. Set.Members.Except([master])], Set.Deadline);
+        await Set.StartAsync(master);
+
+        await DamagedLead.RepairAsync(master, Set.Deadline);
+        master.StartServer();
+
+        Assert.Equal("kept", await Set.AskAsync(await Set.FormedAsync(), "GET", DamagedLead.Key));
+    }
+
+    [Fact]
     public async Task Replicas_StopTogetherWithTheirMaster_HaveTheLastWrite()
     {
         var master = await FillAsync();

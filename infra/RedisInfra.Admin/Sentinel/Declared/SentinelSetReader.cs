@@ -32,7 +32,7 @@ public static class SentinelSetReader
         var servers = await DiscoverAsync(
             [.. members.Select(member => member.Endpoint), .. SentinelReader.KnownServers(observedSentinels)],
             endpoint => ReadServerAsync(nodes, endpoint, cancellationToken),
-            observed => observed.Select(server => server.Follows).Where(master => master.Length > 0));
+            observed => observed.Select(server => server.Follows).Except(["", $"{NoMaster.Host}:{NoMaster.Port}"]));
 
         var answering = observedSentinels.Where(sentinel => sentinel.Problem is null)
             .DistinctBy(sentinel => sentinel.Id);

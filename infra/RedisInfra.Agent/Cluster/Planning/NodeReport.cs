@@ -54,6 +54,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="ClusterMemberStatus.HasDiskError"/>
     public bool HasDiskError { get; init; }
 
+    /// <inheritdoc cref="ClusterMemberStatus.MissingBytes"/>
+    public long MissingBytes { get; init; }
+
     /// <inheritdoc cref="InfoText.ServerTimeUsec"/>
     public long ServerTimeUsec { get; init; }
 

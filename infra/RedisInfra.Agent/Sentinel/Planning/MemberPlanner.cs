@@ -42,7 +42,9 @@ public static class MemberPlanner
         set.Master is { Contents: Contents.Keys } master && master.Host != self.Host ? master.Host : null;
 
     /// <summary>The host of another member that has data or is loading its files; null if there is none.</summary>
-    public static string? PeerWithData(MemberReport self, SentinelObservation set) => set.Members
+    /// <param name="bytesToCut">What a repair removes from this member's files. Who lacks more doesn't count.</param>
+    public static string? PeerWithData(MemberReport self, SentinelObservation set, long bytesToCut) => set.Members
+        .Where(member => member.MissingBytes <= bytesToCut)
         .Where(member => member is { Phase: MemberPhase.Loading }
             or { Phase: not MemberPhase.Stopped, Contents: not Contents.Nothing })
         .Select(member => member.Host)

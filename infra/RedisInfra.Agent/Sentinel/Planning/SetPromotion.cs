@@ -59,7 +59,9 @@ public static class SetPromotion
 
     private static string CauseOfFailover(MemberReport? former, MemberReport? formerBefore)
     {
-        // The old master's server may already have restarted since the election.
+        // Since the election, the old master's server may have restarted, or its agent may have killed it for hanging.
+        if (formerBefore?.Phase is MemberPhase.Unreachable)
+            return PromotionCauses.Unresponsive;
         if (HasEnded(former) || HasEnded(formerBefore))
             return PromotionCauses.ServerEnded;
         return former is null ? PromotionCauses.Unreachable : PromotionCauses.Unresponsive;

@@ -27,6 +27,11 @@ public sealed record Eligibility(ElectionBar? Bar, DateTimeOffset HeardAt)
     /// <summary>The server's last answer; null before the first step.</summary>
     public ReplicaState? Replica { get; private init; }
 
+    /// <summary>How much of its master's writes a barred replica lacks at least; 0 if that isn't known.</summary>
+    public long MissingBytes => Bar?.NeededOffset is { } needed && Replica is { WasNeverUp: false } replica
+        ? Math.Max(needed, Master?.Offsets.Latest ?? 0) - replica.Offset
+        : 0;
+
     /// <summary>Since when the link has been current without a gap; null while it isn't current.</summary>
     private DateTimeOffset? LinkedSince { get; init; }
 
@@ -67,13 +72,8 @@ public sealed record Eligibility(ElectionBar? Bar, DateTimeOffset HeardAt)
     };
 
     /// <summary><see cref="Explain"/>, with the missing amount if that is known.</summary>
-    public string? ExplainWithAmount()
-    {
-        if (Bar?.NeededOffset is not { } needed || Replica is not { WasNeverUp: false } replica)
-            return Explain();
-        var missing = Math.Max(needed, Master?.Offsets.Latest ?? 0) - replica.Offset;
-        return $"{Explain()} (at least {Amounts.Bytes(missing)} are missing)";
-    }
+    public string? ExplainWithAmount() =>
+        MissingBytes > 0 ? $"{Explain()} (at least {Amounts.Bytes(MissingBytes)} are missing)" : Explain();
 
     private string HeardAtText => Bar!.HeardAt.UtcDateTime.ToString("u", CultureInfo.InvariantCulture);
 

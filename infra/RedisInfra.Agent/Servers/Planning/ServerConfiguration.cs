@@ -18,11 +18,6 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>The user with which the agent logs in. It can't read or write keys.</summary>
     public const string AgentUser = "redisinfra-agent";
 
-    /// <summary>
-    /// The address of a master that never answers. A replica of this address keeps its data, and accepts no writes.
-    /// </summary>
-    public const string Nobody = "127.0.0.1 1";
-
     private const string MaxMemory = "maxmemory";
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser +acl|log +client|kill";
     private const string ServerRules =
@@ -116,7 +111,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 _ => "",
             },
             Kind != ServerKind.Member ? "" : $"""
-                replicaof {Nobody}
+                replicaof {NoMaster.Host} {NoMaster.Port}
                 replica-priority 0
                 replica-announce-ip {Host}
                 masteruser {PodLayout.ReplicaUser}

@@ -17,7 +17,7 @@ internal static class AwaitedMasterRules
             yield return Finding.About(
                 pod.Name, HealthLevel.Failing, PlacementErrors.MasterAwaited,
                 $"The shard waits for its master {master.Pod}, because {master.Reason}.",
-                remedy: $"Bring {master.Pod} back, which loses nothing. Only to give up what the replica lacks, run "
+                remedy: $"Bring {master.Pod} back, which has those writes. Only to give them up, run "
                     + $"`redisinfra failover {NameOf(context.Declaration)} --lost`.");
         }
     }

@@ -16,6 +16,18 @@ public sealed class PeerWithDataTests
         var peer = new MemberReport("m1", phase, Term.None) { Contents = contents };
         var set = new SentinelObservation(["m0", "m1"], [], [damaged, peer], []);
 
-        Assert.Equal(expected, MemberPlanner.PeerWithData(damaged, set));
+        Assert.Equal(expected, MemberPlanner.PeerWithData(damaged, set, bytesToCut: 100));
+    }
+
+    [Theory]
+    [InlineData(100, "m1")]
+    [InlineData(101, null)]
+    public void PeerWithData_IsNoPeerThatLacksMoreThanTheRepairCuts(long missing, string? expected)
+    {
+        var damaged = new MemberReport("m0", MemberPhase.Stopped, Term.None);
+        var peer = damaged with { Host = "m1", Phase = MemberPhase.Running, Contents = Contents.Keys };
+        var set = new SentinelObservation(["m0", "m1"], [], [damaged, peer with { MissingBytes = missing }], []);
+
+        Assert.Equal(expected, MemberPlanner.PeerWithData(damaged, set, bytesToCut: 100));
     }
 }

@@ -22,14 +22,16 @@ public sealed class SetPromotionTests
     }
 
     [Theory]
-    [InlineData(MemberPhase.Stopped, PromotionCauses.ServerEnded)]
-    [InlineData(MemberPhase.Unreachable, PromotionCauses.Unresponsive)]
-    public void Explain_OldMasterAlreadyRunsAgain_NamesWhatTheElectionSaw(MemberPhase phase, string cause)
+    [InlineData(MemberPhase.Stopped, MemberPhase.Running, PromotionCauses.ServerEnded)]
+    [InlineData(MemberPhase.Unreachable, MemberPhase.Running, PromotionCauses.Unresponsive)]
+    [InlineData(MemberPhase.Unreachable, MemberPhase.Stopped, PromotionCauses.Unresponsive)]
+    public void Explain_OldMasterHasChangedSince_NamesWhatTheElectionSaw(
+        MemberPhase phase, MemberPhase later, string cause)
     {
         var self = new MemberReport("m1", MemberPhase.Running, new Term(1, "m0", "a"));
         var former = self with { Host = "m0" };
         var election = new SentinelObservation(["m0", "m1"], [], [former with { Phase = phase }, self], []);
-        var now = election with { Members = [former, self] };
+        var now = election with { Members = [former with { Phase = later }, self] };
 
         var change = SetPromotion.Explain(
             new(ServingRole.Replica, "m0"), self with { IsMaster = true }, now, election);
