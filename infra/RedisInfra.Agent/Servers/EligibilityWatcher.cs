@@ -69,7 +69,8 @@ internal sealed class EligibilityWatcher(ServerFiles files, LagWatcher lag)
         _isCache = access.IsCache;
         if (info?.Text("role") == "master")
         {
-            if (Awaited is { } given)
+            // A replica that has only restarted may have all writes.
+            if (Awaited is { } given && before is not { Bar: null, Replica.WasNeverUp: true })
                 _pod.Log.Write(EventNames.LostWrites, $"{given.Pod} was replaced although {given.Reason}");
             State = null;
             Awaited = null;
